@@ -33,6 +33,8 @@ class FaultsIT {
     /** Up to where the signature of an approval begins. */
     private static final Pattern APPROVAL = Pattern.compile("\"approvals\":\\[\\[\"[a-z-]+\",\"[a-z]+\",\\[\\],\"");
 
+    private static final int LAST_LINES = 60;
+
     /** Kept, so that what the judge looked at can be looked at. */
     private Path directory;
 
@@ -45,7 +47,7 @@ class FaultsIT {
     void whateverFailsNothingIsLostOrToldTwiceOrWrongly() throws Exception {
         int runs = runs("FAULT_RUNS").orElse(2);
 
-        assertThat(campaign("--runs", String.valueOf(runs))).isZero();
+        campaign("--runs", String.valueOf(runs));
 
         assertThat(judged()).hasSize(runs);
         forge(directory.resolve("evidence-1").resolve("lanes"));
@@ -60,8 +62,7 @@ class FaultsIT {
     void whatBrokersLoseAgainAndAgainIsCommittedAllTheSame() throws Exception {
         int runs = 3;
 
-        assertThat(campaign("--faults", "LOSE_LOG_END", "--losses", "LOSE_VIEW", "--runs", String.valueOf(runs)))
-                .isZero();
+        campaign("--faults", "LOSE_LOG_END", "--losses", "LOSE_VIEW", "--runs", String.valueOf(runs));
 
         assertThat(judged()).hasSize(runs);
     }
@@ -74,7 +75,7 @@ class FaultsIT {
     void noneOfThatWhereBrokersAndLedgerNodesAreRealEither() throws Exception {
         int runs = runs("CLUSTER_FAULT_RUNS").orElseThrow();
 
-        assertThat(campaign("--cluster", "--runs", String.valueOf(runs))).isZero();
+        campaign("--cluster", "--runs", String.valueOf(runs));
 
         assertThat(judged()).hasSize(runs);
         // What it judged by Verify.java while the cluster was there is judged once more, by ours, without a cluster.
@@ -103,8 +104,8 @@ class FaultsIT {
         return new Journal(directory.resolve("journal.jsonl")).seeds();
     }
 
-    /** As a user would start it; its exit code. */
-    private int campaign(String... arguments) throws IOException, InterruptedException {
+    /** As a user would start it. A failure has what it said: the output of other tests buries that. */
+    private void campaign(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -118,10 +119,17 @@ class FaultsIT {
                 directory.toString()));
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try (BufferedReader said = process.inputReader()) {
-            said.lines().forEach(System.out::println);
+        List<String> said = new ArrayList<>();
+        try (BufferedReader output = process.inputReader()) {
+            output.lines().forEach(line -> {
+                System.out.println(line);
+                said.add(line);
+            });
         }
-        return process.waitFor();
+        String last = String.join("\n", said.subList(Math.max(0, said.size() - LAST_LINES), said.size()));
+        assertThat(process.waitFor())
+                .withFailMessage("the campaign failed:%n%s", last)
+                .isZero();
     }
 
     /** Changes one letter of one approval's signature, in the first lane that has one. */
