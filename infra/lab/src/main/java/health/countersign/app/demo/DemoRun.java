@@ -124,7 +124,7 @@ public final class DemoRun {
         };
         return new Submission(
                 clients.vertx(),
-                clients.members(),
+                clients.members()::of,
                 new Submission.Settings(authors, "?reason=demo", PATIENCE, atOnce),
                 progress);
     }

@@ -1,6 +1,7 @@
 package health.countersign.lab.command;
 
 import health.countersign.app.cluster.LocalCluster;
+import health.countersign.app.command.CommandGroup;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -37,17 +38,8 @@ import picocli.CommandLine.Spec;
             "3:Failed to start."
         },
         subcommands = {ClusterCommand.Up.class, ClusterCommand.Status.class, ClusterCommand.Down.class})
-public final class ClusterCommand implements Callable<Integer> {
+public final class ClusterCommand extends CommandGroup {
     static final String DEFAULT = "countersign-cluster";
-
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getOut());
-        return Exit.USAGE;
-    }
 
     /** {@code --dir}: the directory of a cluster. */
     static final class Directory {

@@ -2,10 +2,8 @@ package health.countersign.app.command;
 
 import health.countersign.app.client.Api;
 import health.countersign.app.client.Blocking;
-import health.countersign.app.client.Members;
 import health.countersign.app.client.RefusedException;
 import health.countersign.app.client.Reply;
-import health.countersign.app.client.Tokens;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Exit;
 import health.countersign.app.console.ShellLine;
@@ -15,7 +13,6 @@ import health.countersign.domain.OrganizationId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URI;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -101,17 +98,14 @@ public final class CallerOptions {
         return directory.addresses().services().get(organization());
     }
 
-    /** The services that can be spoken to: all of this machine, or the one at the given address. */
-    Members members(Vertx vertx) {
-        if (url != null || token != null) {
-            Supplier<String> tokens = token();
-            return new Members(vertx, Map.of(organization(), service()), new Tokens(organization -> tokens.get()));
+    /** The service of an organization, called for itself: any of this machine, or the one at the given address. */
+    Api service(Vertx vertx, OrganizationId id) {
+        if (isElsewhere()) {
+            return Api.of(vertx, service(), token());
         }
         LocalTokens issuer = LocalTokens.of(directory.files());
-        return new Members(
-                vertx,
-                directory.addresses().services(),
-                new Tokens((caller, service) -> issuer.tokenAt(service, caller, SUBJECT, Scopes.ALL)));
+        return Api.of(
+                vertx, directory.addresses().services().get(id), () -> issuer.tokenAt(id, id, SUBJECT, Scopes.ALL));
     }
 
     /** Whether only one service can be spoken to, at an address or with a token of the caller. */

@@ -26,16 +26,7 @@ import picocli.CommandLine.Spec;
         footer = "  countersign keys generate --out keys --offline /media/stick/keys",
         exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot write files."},
         subcommands = KeysCommand.Generate.class)
-public final class KeysCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getOut());
-        return Exit.USAGE;
-    }
-
+public final class KeysCommand extends CommandGroup {
     /** {@code countersign keys generate}. */
     @Command(
             name = "generate",

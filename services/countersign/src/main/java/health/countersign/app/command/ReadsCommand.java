@@ -1,10 +1,6 @@
 package health.countersign.app.command;
 
-import health.countersign.app.console.Exit;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign reads}: the record of who read what of which patient. */
 @Command(
@@ -21,13 +17,4 @@ import picocli.CommandLine.Spec;
             "3:Cannot read the record, or reach the service."
         },
         subcommands = {VerifyReadsCommand.class, UnclaimedReadsCommand.class})
-public final class ReadsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getOut());
-        return Exit.USAGE;
-    }
-}
+public final class ReadsCommand extends CommandGroup {}

@@ -1,6 +1,6 @@
 package health.countersign.app.command;
 
-import health.countersign.app.client.Members;
+import health.countersign.app.client.Api;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Submits all entries of FHIR files: each through the organization that writes its section. */
@@ -34,11 +35,14 @@ record RecordsSubmission(Console console, CallerOptions caller, boolean onlyCall
         String query = "?reason="
                 + URLEncoder.encode(reason.isBlank() ? "imported from FHIR records" : reason, StandardCharsets.UTF_8)
                 + card.map(id -> "&card=" + id).orElse("");
-        try (Members members = caller.members(vertx);
-                Progress progress =
-                        console.progress("entries", records.entries().size())) {
-            Submission.Settings settings = new Submission.Settings(authors(), query, patience, AT_ONCE);
-            return new Submission(vertx, members, settings, progress)
+        try (Progress progress = console.progress("entries", records.entries().size())) {
+            Function<Section, OrganizationId> authors = authors();
+            Map<OrganizationId, Api> services = Stream.of(Section.values())
+                    .map(authors)
+                    .distinct()
+                    .collect(Collectors.toMap(id -> id, id -> caller.service(vertx, id)));
+            Submission.Settings settings = new Submission.Settings(authors, query, patience, AT_ONCE);
+            return new Submission(vertx, services::get, settings, progress)
                     .run(records.entries())
                     .await();
         } finally {

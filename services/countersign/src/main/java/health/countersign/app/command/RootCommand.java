@@ -1,12 +1,8 @@
 package health.countersign.app.command;
 
-import health.countersign.app.console.Exit;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code countersign} without a command: shows the help. A program with more commands than the product extends it and
@@ -35,21 +31,12 @@ import picocli.CommandLine.Spec;
             "4:No decision within the given time.",
             "70:Internal error of this program."
         })
-public abstract class RootCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public abstract class RootCommand extends CommandGroup {
     @Option(
             names = "--verbose",
             scope = ScopeType.INHERIT,
             description = "Show causes of errors and the program's log lines.")
     private boolean verbose;
-
-    @Override
-    public final Integer call() {
-        spec.commandLine().usage(spec.commandLine().getOut());
-        return Exit.USAGE;
-    }
 
     /** Whether causes of errors and log lines are wanted. */
     public final boolean verbose() {

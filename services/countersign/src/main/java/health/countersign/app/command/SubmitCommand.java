@@ -1,7 +1,6 @@
 package health.countersign.app.command;
 
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -11,8 +10,10 @@ import health.countersign.app.records.ReadFailure;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.submit.EntryResult;
 import health.countersign.app.submit.Submission;
+import health.countersign.client.Change;
 import health.countersign.fhir.JsonEdits;
 import health.countersign.member.review.SectionTable;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -110,7 +111,7 @@ public final class SubmitCommand implements Callable<Integer> {
             return sendAll(console, records, one);
         }
         records.mistakes().forEach(line -> console.line("not FHIR R4: " + line));
-        ChangeBody change = body(records);
+        Change change = body(records);
         String key = UUID.randomUUID().toString();
         String path = card == null ? "/v1/cards" : "/v1/cards/%s/changes".formatted(card);
         Accepted accepted = Accepted.of(caller.ask(api -> api.post(path, change.json(), Optional.of(key))));
@@ -182,9 +183,9 @@ public final class SubmitCommand implements Callable<Integer> {
         return tell(console, proposal);
     }
 
-    private ChangeBody body(FhirRecords records) {
-        ChangeBody change = ChangeBody.of(reason);
-        records.entries().forEach(entry -> change.entry(withId(entry)));
+    private Change body(FhirRecords records) {
+        Change change = Change.of(reason);
+        records.entries().forEach(entry -> change.entry(Buffer.buffer(withId(entry))));
         if (!bases.isEmpty()) {
             JsonObject tree = new JsonObject();
             bases.forEach(tree::put);

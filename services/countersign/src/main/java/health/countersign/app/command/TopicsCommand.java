@@ -1,10 +1,6 @@
 package health.countersign.app.command;
 
-import health.countersign.app.console.Exit;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign topics}: what the consortium's operator does on Kafka. */
 @Command(
@@ -13,13 +9,4 @@ import picocli.CommandLine.Spec;
         footer = "  countersign topics create --settings operator.yaml --rights",
         exitCodeList = {"0:Success.", "2:Invalid usage or invalid settings.", "3:Cannot reach Kafka."},
         subcommands = CreateTopicsCommand.class)
-public final class TopicsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getOut());
-        return Exit.USAGE;
-    }
-}
+public final class TopicsCommand extends CommandGroup {}

@@ -1,6 +1,6 @@
 package health.countersign.app.submit;
 
-import health.countersign.app.client.Members;
+import health.countersign.app.client.Api;
 import health.countersign.app.console.Progress;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.client.Response;
@@ -28,7 +28,7 @@ public final class Submission {
     private static final int WAIT_SECONDS = 20;
 
     private final Vertx vertx;
-    private final Members members;
+    private final Function<OrganizationId, Api> services;
     private final Retry retry;
     private final Settings settings;
     private final IdentityHashMap<SourceEntry, EntryResult> results = new IdentityHashMap<>();
@@ -46,10 +46,13 @@ public final class Submission {
      */
     public record Settings(Function<Section, OrganizationId> authors, String query, Duration patience, int atOnce) {}
 
-    /** @param progress gets a step for each entry */
-    public Submission(Vertx vertx, Members members, Settings settings, Progress progress) {
+    /**
+     * @param services of each organization, called for itself
+     * @param progress gets a step for each entry
+     */
+    public Submission(Vertx vertx, Function<OrganizationId, Api> services, Settings settings, Progress progress) {
         this.vertx = vertx;
-        this.members = members;
+        this.services = services;
         this.retry = new Retry(vertx, settings.patience());
         this.settings = settings;
         this.progress = progress;
@@ -103,7 +106,7 @@ public final class Submission {
 
     private Future<Response> send(OrganizationId author, Buffer bundle, long before) {
         return retry.send(
-                        () -> members.of(author).bundle(settings.query(), bundle, WAIT_SECONDS),
+                        () -> services.apply(author).bundle(settings.query(), bundle, WAIT_SECONDS),
                         response -> open(response) > 0 ? Optional.of(Duration.ZERO) : response.pause())
                 .compose(response -> {
                     long open = open(response);
@@ -122,7 +125,7 @@ public final class Submission {
     /** The card of a change, as soon as an organization knows what became of that. */
     Future<String> card(OrganizationId organization, String change) {
         return retry.send(
-                        () -> members.of(organization).get("/v1/proposals/" + change, WAIT_SECONDS),
+                        () -> services.apply(organization).get("/v1/proposals/" + change, WAIT_SECONDS),
                         reply -> reply.isNotFound()
                                         || reply.isRetryable()
                                         || (reply.isDone() && !reply.json().getBoolean("final", false))
