@@ -3,9 +3,14 @@ package health.countersign.processes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -17,12 +22,18 @@ public final class FreePorts {
     private static final int END = 32_000;
     private static final int ATTEMPTS = 10_000;
 
-    private static final Set<Integer> GIVEN = new HashSet<>();
+    private static final Set<Integer> TRIED = new HashSet<>();
+
+    /**
+     * A lock on its n-th byte keeps port n for this program until it ends, also while whoever is to listen there is
+     * starting, or was killed. The file stays empty.
+     */
+    private static final Optional<FileChannel> RESERVATIONS = reservations();
 
     private FreePorts() {}
 
     /**
-     * So many different ports, and none that this program was given before. Nothing keeps them free: use them soon.
+     * So many different ports, and none that was given before to a program of this user that still runs.
      *
      * @throws IllegalStateException if there are not enough
      */
@@ -33,12 +44,30 @@ public final class FreePorts {
                 throw new IllegalStateException("no free ports between %d and %d".formatted(FIRST, END));
             }
             int port = ThreadLocalRandom.current().nextInt(FIRST, END);
-            if (!GIVEN.contains(port) && isFree(port)) {
-                GIVEN.add(port);
+            if (TRIED.add(port) && reserve(port) && isFree(port)) {
                 ports.add(port);
             }
         }
         return ports;
+    }
+
+    private static Optional<FileChannel> reservations() {
+        Path file =
+                Path.of(System.getProperty("java.io.tmpdir"), "countersign-ports-" + System.getProperty("user.name"));
+        try {
+            return Optional.of(FileChannel.open(
+                    file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
+        } catch (IOException readOnly) { // as in a container, whose ports are its own
+            return Optional.empty();
+        }
+    }
+
+    private static boolean reserve(int port) {
+        try {
+            return RESERVATIONS.isEmpty() || RESERVATIONS.get().tryLock(port, 1, false) != null;
+        } catch (IOException noLocksOnThisDisk) {
+            return true;
+        }
     }
 
     private static boolean isFree(int port) {

@@ -1,0 +1,41 @@
+package health.countersign.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FreePortsTest {
+    /** So many that chance alone would give both one of them. */
+    private static final int THEIRS = 1_000;
+
+    private static final int OURS = 200;
+
+    @Test
+    void nobodyGetsAPortOfAnotherProgramThatDoesNotListenYet() throws IOException {
+        Process other = new ProcessBuilder(JavaProgram.command(Other.class.getName(), List.of(), List.of())).start();
+        try (BufferedReader said = other.inputReader()) {
+            List<Integer> theirs =
+                    said.lines().limit(THEIRS).map(Integer::valueOf).toList();
+
+            List<Integer> ours = FreePorts.take(OURS);
+
+            assertThat(theirs).hasSize(THEIRS);
+            assertThat(ours).hasSize(OURS).doesNotHaveDuplicates().doesNotContainAnyElementsOf(theirs);
+        } finally {
+            other.destroyForcibly();
+        }
+    }
+
+    /** Takes ports, says which, and waits. */
+    static final class Other {
+        private Other() {}
+
+        public static void main(String... arguments) throws IOException {
+            FreePorts.take(THEIRS).forEach(System.out::println);
+            System.in.readAllBytes();
+        }
+    }
+}
