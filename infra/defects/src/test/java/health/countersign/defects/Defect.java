@@ -111,7 +111,12 @@ enum Defect {
             "keys that another reader gives are not checked",
             "member.regain.KeyTaker#areThoseOf(Proposal, SectionKeys)",
             Spoilt.SaysYes.class,
-            "member.regain.RegainTest#keysThatAreNotThoseOfTheSectionAreNotTaken");
+            "member.regain.RegainTest#keysThatAreNotThoseOfTheSectionAreNotTaken"),
+    TRUST_THE_CHANGELOG(
+            "a lane's state is used as it was restored, although brokers lost a part of it",
+            "validator.lane.Repair#run()",
+            Spoilt.DoesNothing.class,
+            "validator.lane.RepairTest#whatIsInTheBatchInFlightDoesNotExpireThoughItsQuorumIsLost");
 
     private final String sentence;
     private final String place;

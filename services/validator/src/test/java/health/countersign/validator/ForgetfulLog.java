@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -15,10 +16,14 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Makes a log with one lane forget at once what it forgets with time, or by accident. */
 final class ForgetfulLog {
@@ -35,6 +40,16 @@ final class ForgetfulLog {
     void loseState() {
         admin(admin -> admin.deleteTopics(List.of(STATE)).all());
         Stage.until(() -> admin(admin -> admin.listTopics().names()).stream().noneMatch(STATE::equals));
+    }
+
+    /** One entry of the lane's state, as if the transaction that wrote it had never been; no validator may run. */
+    void loseEntry(String key) {
+        try (KafkaProducer<String, byte[]> producer =
+                new KafkaProducer<>(kafka.common(), new StringSerializer(), new ByteArraySerializer())) {
+            producer.send(new ProducerRecord<>(STATE, 0, key, null)).get();
+        } catch (InterruptedException | ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** Everything that stands in these topics. */

@@ -146,6 +146,29 @@ class ValidatorIT {
     }
 
     @Test
+    void aLaneGoesOnWhoseChangelogHasTheAnswersToAProposalThatItHasLost() {
+        try (Stage stage = new Stage(directory, 1)) {
+            Program one = stage.validator("one");
+            stage.holdSeals();
+            List<Proposal> drafted = Cards.card(stage.members, 1);
+            drafted.forEach(stage::submit);
+            Stage.until(() -> !stage.events(BatchDrafted.class).isEmpty());
+            Proposal lost = Cards.card(stage.members, 1).get(0);
+            stage.submit(lost);
+            Stage.until(() -> stage.events(ProposalEndorsed.class).size() == drafted.size() + 1);
+            Stage.await(one.stop());
+            stage.forgetful().loseEntry("proposal|" + lost.id());
+
+            stage.validator("two");
+            Stage.await(stage.seal());
+            stage.awaitCommitted(drafted);
+            stage.submit(lost);
+
+            stage.awaitCommitted(List.of(lost));
+        }
+    }
+
+    @Test
     void whileTheLedgerIsAwayBatchesWaitAndCommitsFollowInOrderWhenItIsBack() {
         try (Stage stage = new Stage(directory, 1)) {
             stage.validator("one");

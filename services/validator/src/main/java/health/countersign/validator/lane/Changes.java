@@ -48,6 +48,21 @@ final class Changes {
         return Optional.ofNullable(change);
     }
 
+    /** Every open change. Answers to one whose proposal the table has lost wait until its author says it again. */
+    List<OpenChange> allOpen() {
+        List<ChangeId> ids = new ArrayList<>();
+        table.scan(PROGRESS, (key, progress) -> ids.add(new ChangeId(key.substring(PROGRESS.length()))));
+        for (ChangeId id : ids) {
+            if (table.get(PROPOSAL + id).isEmpty()) {
+                table.put(
+                        EARLY + id,
+                        Fields.of(table.get(PROGRESS + id).orElseThrow()).raw("answers"));
+                table.remove(PROGRESS + id);
+            }
+        }
+        return ids.stream().flatMap(id -> open(id).stream()).toList();
+    }
+
     /** The header of an open change, or of one that ended without being committed. */
     Optional<Proposal> proposal(ChangeId id) {
         return table.get(PROPOSAL + id).map(tree -> {
@@ -76,7 +91,10 @@ final class Changes {
         decoded.put(change.id(), change);
     }
 
-    /** The header of what was rejected or expired is kept: the ledger may yet say otherwise. */
+    /**
+     * The header of what was rejected or expired is kept: the ledger may yet say otherwise. What was said of it is
+     * written again with each word on its end, since the changelog may have lost the first.
+     */
     void end(ChangeId id, Ending ending) {
         decoded.remove(id);
         table.remove(PROGRESS + id);
@@ -84,6 +102,9 @@ final class Changes {
             table.remove(PROPOSAL + id);
         }
         table.put(ENDED + id, ending.tree());
+        if (!ending.committed()) {
+            table.get(OUTCOME + id).ifPresent(outcome -> table.put(OUTCOME + id, outcome));
+        }
     }
 
     /** What was said when a change ended, to be said again to whom the log did not bring it. */

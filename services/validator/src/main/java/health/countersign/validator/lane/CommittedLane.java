@@ -122,6 +122,11 @@ final class CommittedLane implements LaneState {
         return table.get(NEXT + onBase(card, touch)).map(id -> new ChangeId((String) id));
     }
 
+    /** What a change needs that is not committed yet. */
+    List<ChangeId> unmet(Header header) {
+        return header.needs().stream().filter(need -> !committed(need)).toList();
+    }
+
     static String onBase(CardId card, Touch touch) {
         return card + "|" + touch.key() + "|" + touch.base().map(ChangeId::hex).orElse("");
     }

@@ -1,5 +1,6 @@
 package health.countersign.validator.lane;
 
+import health.countersign.domain.BatchPosition;
 import health.countersign.domain.Event.BatchObjected;
 import health.countersign.domain.Event.BatchSealed;
 import health.countersign.domain.EventTree;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Remembers the one batch in flight, the seals and objections to it, and what was assembled of them. */
 final class Flight {
@@ -71,10 +73,30 @@ final class Flight {
         if (current.isPresent()) {
             current = Optional.empty();
             table.remove(DRAFT);
-            table.remove(ASSEMBLED);
-            seals.clear();
-            objections.clear();
-            dropped.clear();
+            forgetWords();
+        }
+    }
+
+    private void forgetWords() {
+        disassembled();
+        seals.clear();
+        objections.clear();
+        dropped.clear();
+    }
+
+    /** Forgets what was said of another draft than the one in flight, and what was assembled of seals that are lost. */
+    void keepWhatFits() {
+        Optional<BatchPosition> position = current.map(InFlight::position);
+        Map<OrganizationId, Seal> sealed = seals();
+        boolean ofOthers = Stream.concat(
+                        sealed.values().stream().map(Seal::batch),
+                        objections().values().stream().map(Objection::batch))
+                .anyMatch(batch -> !position.equals(Optional.of(batch)));
+        if (position.isEmpty() || ofOthers) {
+            forgetWords();
+        } else if (!sealed.keySet()
+                .containsAll(assembled().map(Assembled::sealedBy).orElse(List.of()))) {
+            disassembled();
         }
     }
 
@@ -88,7 +110,7 @@ final class Flight {
     }
 
     void disassembled() {
-        table.remove(ASSEMBLED);
+        table.get(ASSEMBLED).ifPresent(there -> table.remove(ASSEMBLED));
     }
 
     /** How many drafts there were for this place in the lane. */

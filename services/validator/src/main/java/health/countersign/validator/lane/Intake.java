@@ -81,6 +81,7 @@ final class Intake {
     /** Who says something again has not heard how the change ended. */
     private void repeat(ChangeId change, Ending ending, Reaction reaction) {
         if (!ending.committed()) {
+            changes.end(change, ending);
             changes.outcome(change).ifPresent(reaction::say);
         }
     }
@@ -97,11 +98,7 @@ final class Intake {
             }
         }
         changes.add(change);
-        waiting.add(
-                change,
-                proposal.header().needs().stream()
-                        .filter(need -> !ledger.committed(need))
-                        .toList());
+        waiting.add(change, ledger.unmet(proposal.header()));
         Optional<Rejection> rejection = unfit(proposal.header(), latest)
                 .<Rejection>map(condition -> new Rejection.Unsealable(condition, List.of()))
                 .or(() -> conclusions.hopeless(proposal))

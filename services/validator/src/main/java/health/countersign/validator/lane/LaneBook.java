@@ -73,6 +73,7 @@ public final class LaneBook {
                 new Conclusions(changes, waiting, ledger),
                 new LateRefusals(table),
                 new Flight(table, transactions, laneId));
+        Repair.of(parts);
         intake = new Intake(parts, document, table);
         drafting = new Drafting(parts, document, transactions, laneId);
         sealing = new Sealing(parts, document, verifier, transactions);

@@ -8,8 +8,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,8 +46,9 @@ final class Waiting {
     void add(OpenChange change, Collection<ChangeId> unmet) {
         Header header = change.header();
         long millis = header.deadline().toEpochMilli();
-        dueAt(millis).add(change.id());
-        table.put(dueKey(millis, change.id()), change.id().hex());
+        if (change.endorsed().isEmpty() && dueAt(millis).add(change.id())) {
+            table.put(dueKey(millis, change.id()), change.id().hex());
+        }
         header.touches().forEach(touch -> lists.add(claim(header.card(), touch), change.id()));
         unmet.forEach(need -> lists.add(NEEDED + need, change.id()));
     }
@@ -63,8 +66,28 @@ final class Waiting {
     void endorsed(OpenChange change) {
         removeDue(change);
         long order = change.endorsed().orElseThrow();
-        queue.put(order, change.id());
-        table.put(QUEUE + padded(order), change.id().hex());
+        if (!change.id().equals(queue.put(order, change.id()))) {
+            table.put(QUEUE + padded(order), change.id().hex());
+        }
+    }
+
+    /** Whether nobody else has its place in the queue. */
+    boolean isFreeFor(OpenChange change) {
+        return queue.getOrDefault(change.endorsed().orElseThrow(), change.id()).equals(change.id());
+    }
+
+    /** Forgets places in the queue and deadlines that none of these changes has. */
+    void keepOnly(Map<ChangeId, OpenChange> open) {
+        Map.copyOf(queue).forEach((order, id) -> {
+            if (!open.containsKey(id) || !open.get(id).endorsed().equals(OptionalLong.of(order))) {
+                queue.remove(order);
+                table.remove(QUEUE + padded(order));
+            }
+        });
+        Map.copyOf(due)
+                .forEach((millis, ids) -> List.copyOf(ids).stream()
+                        .filter(id -> !open.containsKey(id))
+                        .forEach(id -> removeDue(millis, id)));
     }
 
     /** It is committed: what needs it need not wait for it any more. */
@@ -122,13 +145,16 @@ final class Waiting {
     }
 
     private void removeDue(OpenChange change) {
-        long millis = change.header().deadline().toEpochMilli();
+        removeDue(change.header().deadline().toEpochMilli(), change.id());
+    }
+
+    private void removeDue(long millis, ChangeId id) {
         Set<ChangeId> at = due.get(millis);
-        if (at != null && at.remove(change.id())) {
+        if (at != null && at.remove(id)) {
             if (at.isEmpty()) {
                 due.remove(millis);
             }
-            table.remove(dueKey(millis, change.id()));
+            table.remove(dueKey(millis, id));
         }
     }
 

@@ -3,6 +3,7 @@ package health.countersign.validator.lane;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -11,6 +12,9 @@ import java.util.function.BiConsumer;
 /** A table in memory that keeps bytes, as the real one does. */
 final class MemoryTable implements Table {
     private final TreeMap<String, byte[]> entries = new TreeMap<>();
+    private final Map<String, byte[]> changelog = new HashMap<>();
+    private boolean losing;
+    private int writes;
 
     @Override
     public Optional<Object> get(String key) {
@@ -20,11 +24,35 @@ final class MemoryTable implements Table {
     @Override
     public void put(String key, Object tree) {
         entries.put(key, CanonicalJson.bytes(tree));
+        log(key);
     }
 
     @Override
     public void remove(String key) {
         entries.remove(key);
+        log(key);
+    }
+
+    private void log(String key) {
+        writes++;
+        if (!losing) {
+            changelog.compute(key, (same, before) -> entries.get(key));
+        }
+    }
+
+    /** Whether the changelog loses what is written from now on. */
+    void lose(boolean lost) {
+        losing = lost;
+    }
+
+    /** As another validator finds it. */
+    void restore() {
+        entries.clear();
+        entries.putAll(changelog);
+    }
+
+    int writes() {
+        return writes;
     }
 
     @Override
