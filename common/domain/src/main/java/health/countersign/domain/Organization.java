@@ -43,7 +43,8 @@ public record Organization(OrganizationId id, String name, Set<Role> roles, Keys
         }
     }
 
-    Map<String, Object> tree() {
+    /** The organization as it stands in the document. */
+    public Map<String, Object> tree() {
         return Trees.object(
                 "id", id.value(),
                 "name", name,
@@ -51,7 +52,8 @@ public record Organization(OrganizationId id, String name, Set<Role> roles, Keys
                 "keys", keys.tree());
     }
 
-    static Organization of(Object tree) {
+    /** Reads an organization strictly. */
+    public static Organization of(Object tree) {
         Fields fields = Fields.of(tree);
         Organization organization = new Organization(
                 fields.value("id", OrganizationId::new),

@@ -17,6 +17,7 @@ public enum Statement {
     REQUEST,
     CONSORTIUM,
     ANNEX,
+    MEMBER,
     TOUCH,
     COMMITMENT;
 

@@ -35,10 +35,7 @@ public final class ConsortiumFile {
     public static Consortium of(byte[] json, SignatureVerifier verifier) {
         Consortium consortium = Consortium.of(StrictJson.read(json, LIMITS));
         for (Organization organization : consortium.document().organizations()) {
-            Organization.Keys keys = organization.keys();
-            if (!PublicKeys.isValid(keys.approval())
-                    || !PublicKeys.isValid(keys.seal())
-                    || !PublicKeys.isValid(keys.recovery())) {
+            if (!PublicKeys.areValid(organization.keys())) {
                 throw new MalformedException(
                         "/document/organizations", "a key of " + organization.id() + " is invalid");
             }

@@ -1,7 +1,5 @@
-package health.countersign.app.consortium;
+package health.countersign.member.founding;
 
-import health.countersign.app.console.CommandFailure;
-import health.countersign.app.console.Exit;
 import health.countersign.domain.Fields;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.OrganizationId;
@@ -9,21 +7,16 @@ import health.countersign.domain.PolicyText;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionTerms;
-import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
-import health.countersign.json.StrictJson;
 import health.countersign.member.keys.Agreement;
 import health.countersign.member.keys.Founder;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 
-/** What founders agree on, as a file: a consortium document without keys and signatures; the first start makes them. */
+/** What founders agree on, as a file: a consortium document without keys and signatures. */
 public final class AgreementFile {
-    private static final JsonLimits LIMITS = JsonLimits.ofBytes(1_000_000);
     private static final int MOST_LANES = 256;
 
     private AgreementFile() {}
@@ -31,14 +24,12 @@ public final class AgreementFile {
     /** Reads an agreement; what is wrong with it is told with the place in the file. */
     public static Agreement read(Path file) {
         try {
-            return agreement(StrictJson.read(Files.readAllBytes(file), LIMITS));
-        } catch (IOException missing) {
-            throw new CommandFailure(Exit.USAGE, "cannot read " + file, missing);
+            return agreement(PublicFiles.tree(file));
         } catch (MalformedException malformed) {
-            throw new CommandFailure(
-                    Exit.USAGE, "%s at %s: %s".formatted(file, malformed.pointer(), malformed.getMessage()), malformed);
+            throw new FoundingException(
+                    "%s at %s: %s".formatted(file, malformed.pointer(), malformed.getMessage()), malformed);
         } catch (MalformedJsonException notJson) {
-            throw new CommandFailure(Exit.USAGE, "%s: %s".formatted(file, notJson.getMessage()), notJson);
+            throw new FoundingException("%s: %s".formatted(file, notJson.getMessage()), notJson);
         }
     }
 

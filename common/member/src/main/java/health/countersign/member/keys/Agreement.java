@@ -1,13 +1,19 @@
 package health.countersign.member.keys;
 
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.EndorsementPolicy;
+import health.countersign.domain.Organization;
 import health.countersign.domain.PolicyText;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionTerms;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,15 +48,53 @@ public record Agreement(
                 Founder.of("hospital-a", "Hospital A", "medical"),
                 Founder.of("hospital-b", "Hospital B", "medical"),
                 Founder.of("insurer", "Insurer", "insurance"));
+        return usual("laptop", founders, "embedded");
+    }
+
+    /**
+     * The terms of founders who write none of their own: each section for the role whose work it is, and batches sealed
+     * by more than half of them.
+     *
+     * @throws IllegalArgumentException if one of them has a role of which these terms say nothing
+     */
+    public static Agreement usual(String id, List<Founder> founders, String ledger) {
+        for (Founder founder : founders) {
+            if (!roles(EVERYBODY).containsAll(founder.roles())) {
+                throw new IllegalArgumentException(
+                        "%s has a role other than medical, billing and insurance".formatted(founder.id()));
+            }
+        }
         Map<Section, SectionTerms> sections = Map.of(
                 Section.IDENTITY, terms("medical", EVERYBODY, ANOTHER_CLINICIAN),
                 Section.MEDICAL, terms("medical", "medical", ANOTHER_CLINICIAN),
                 Section.BILLING, terms("billing", EVERYBODY, "all(role:insurance, any(role:medical))"),
                 Section.INSURANCE, terms("insurance", EVERYBODY, "all(role:billing, any(role:medical))"),
                 Section.CONSENT, terms("medical", EVERYBODY, ANOTHER_CLINICIAN));
-        String seal =
-                founders.stream().map(founder -> founder.id().value()).collect(Collectors.joining(", ", "3 of (", ")"));
-        return new Agreement("laptop", founders, sections, PolicyText.parse(seal), 4, "embedded");
+        Set<String> ids =
+                founders.stream().map(founder -> founder.id().value()).collect(Collectors.toCollection(TreeSet::new));
+        String seal = "%s of (%s)".formatted(ids.size() / 2 + 1, String.join(", ", ids));
+        return new Agreement(id, founders, sections, PolicyText.parse(seal), 4, ledger);
+    }
+
+    /**
+     * The first version of the document, once the founders have keys.
+     *
+     * @throws IllegalArgumentException if they cannot satisfy a policy, or two have the same id or key
+     */
+    public ConsortiumDocument document(List<Organization> organizations) {
+        if (sections.isEmpty()) {
+            throw new IllegalArgumentException("they name no section");
+        }
+        return new ConsortiumDocument(
+                new ConsortiumVersion(id, 1),
+                Optional.empty(),
+                lanes,
+                organizations.stream()
+                        .sorted(Comparator.comparing(Organization::id))
+                        .toList(),
+                sections,
+                sealPolicy,
+                ledger);
     }
 
     /** The same with another number of lanes; where one process does everything, one is enough and costs least. */

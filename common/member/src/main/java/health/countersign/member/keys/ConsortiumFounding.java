@@ -1,33 +1,28 @@
 package health.countersign.member.keys;
 
+import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Consortium;
-import health.countersign.domain.Consortium.MemberSignature;
-import health.countersign.domain.ConsortiumDocument;
-import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.LedgerChain;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.Signature;
+import health.countersign.json.JsonLimits;
+import health.countersign.json.StrictJson;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
-import health.countersign.ledger.LaneTransactions;
-import health.countersign.ledger.SigningKey;
 import health.countersign.ledger.Transaction;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
  * Founds a consortium in one place: makes every founder's keys, the document, the lanes' first transactions and the
- * annex that names them. Organizations that do not trust each other do the same steps each at home.
+ * annex that names them. Organizations that do not trust each other sign the same {@link ConsortiumDraft}, each at home.
  */
 public final class ConsortiumFounding {
     private final Path directory;
@@ -73,34 +68,34 @@ public final class ConsortiumFounding {
             organizations.add(new Organization(founder.id(), founder.name(), founder.roles(), own.generate(offline)));
             keys.put(founder.id(), own.read());
         }
-        organizations.sort(Comparator.comparing(Organization::id));
-        ConsortiumDocument document = new ConsortiumDocument(
-                new ConsortiumVersion(agreement.id(), 1),
-                Optional.empty(),
-                agreement.lanes(),
-                organizations,
-                agreement.sections(),
-                agreement.sealPolicy(),
-                agreement.ledger());
-        Founded founded = found(document, keys);
+        Founded founded = signedByAll(ConsortiumDraft.of(agreement.document(organizations), Optional.empty()), keys);
         ConsortiumFile.write(file(), founded.consortium());
         return founded;
     }
 
     /** The lanes' first transactions once more, from the keys in the directory: the same bytes each time. */
     public List<Transaction> genesis(Consortium consortium) throws IOException {
-        return genesis(consortium.document(), read(consortium));
+        return signedByAll(ConsortiumDraft.of(consortium.document(), consortium.chain()), read(consortium))
+                .genesis();
+    }
+
+    /** Writes {@code genesis.json} whole or not at all. */
+    public void writeGenesis(List<Transaction> genesis) throws IOException {
+        List<Object> trees = genesis.stream()
+                .map(each -> StrictJson.read(each.bytes(), JsonLimits.ofBytes(each.bytes().length)))
+                .toList();
+        Path draft = Files.write(directory.resolve("genesis.json.new"), CanonicalJson.bytes(trees));
+        Files.move(
+                draft,
+                directory.resolve("genesis.json"),
+                StandardCopyOption.ATOMIC_MOVE,
+                StandardCopyOption.REPLACE_EXISTING);
     }
 
     /** Has all members sign that their ledger keeps this chain, with the keys in the directory, and writes the file. */
     public Consortium onChain(Consortium consortium, LedgerChain chain) throws IOException {
-        Optional<LedgerChain> agreed = Optional.of(chain);
-        Consortium signed = new Consortium(
-                consortium.document(),
-                consortium.signatures(),
-                consortium.lanes(),
-                agreed,
-                signatures(read(consortium), Consortium.annexBytes(consortium.document(), consortium.lanes(), agreed)));
+        Consortium signed = signedByAll(ConsortiumDraft.of(consortium.document(), Optional.of(chain)), read(consortium))
+                .consortium();
         ConsortiumFile.write(file(), signed);
         return signed;
     }
@@ -113,38 +108,12 @@ public final class ConsortiumFounding {
         return keys;
     }
 
-    private static Founded found(ConsortiumDocument document, Map<OrganizationId, OrganizationKeys> keys) {
-        List<Transaction> genesis = genesis(document, keys);
-        List<String> lanes = genesis.stream().map(Transaction::id).toList();
-        Consortium consortium = new Consortium(
-                document,
-                signatures(keys, document.signedBytes()),
-                lanes,
-                Optional.empty(),
-                signatures(keys, Consortium.annexBytes(document, lanes, Optional.empty())));
-        return new Founded(consortium, genesis);
-    }
-
-    private static List<Transaction> genesis(ConsortiumDocument document, Map<OrganizationId, OrganizationKeys> keys) {
-        LaneTransactions transactions = new LaneTransactions(document);
-        return IntStream.range(0, document.lanes())
-                .mapToObj(lane -> {
-                    byte[] message = transactions.genesis(lane).message(0);
-                    return transactions.found(lane, signed(keys, OrganizationKeys::seal, message));
-                })
-                .toList();
-    }
-
-    private static List<MemberSignature> signatures(Map<OrganizationId, OrganizationKeys> keys, byte[] bytes) {
-        return signed(keys, OrganizationKeys::approval, bytes).entrySet().stream()
-                .map(signed -> new MemberSignature(signed.getKey(), signed.getValue()))
-                .toList();
-    }
-
-    private static Map<OrganizationId, Signature> signed(
-            Map<OrganizationId, OrganizationKeys> keys, Function<OrganizationKeys, SigningKey> use, byte[] bytes) {
-        Map<OrganizationId, Signature> signatures = new LinkedHashMap<>();
-        keys.forEach((id, own) -> signatures.put(id, use.apply(own).sign(bytes)));
-        return signatures;
+    private static Founded signedByAll(ConsortiumDraft unsigned, Map<OrganizationId, OrganizationKeys> keys) {
+        ConsortiumDraft draft = unsigned;
+        while (!draft.waitsFor().isEmpty()) {
+            OrganizationId next = draft.waitsFor().get(0);
+            draft = draft.signedBy(next, keys.get(next));
+        }
+        return draft.founded();
     }
 }

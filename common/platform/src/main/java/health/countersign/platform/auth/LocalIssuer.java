@@ -50,10 +50,15 @@ public final class LocalIssuer {
         return new LocalIssuer(issuer, IssuerKey.at(keyFile), clock);
     }
 
+    /** The public key, as a JSON Web Key Set. */
+    public Map<String, Object> keySet() {
+        return Map.of("keys", List.of(key.jwk()));
+    }
+
     /** Writes the public key where services read it. */
     public void publish(Path jwksFile) throws IOException {
         Path draft = jwksFile.resolveSibling(jwksFile.getFileName() + ".new");
-        Files.write(draft, CanonicalJson.bytes(Map.of("keys", List.of(key.jwk()))));
+        Files.write(draft, CanonicalJson.bytes(keySet()));
         Files.move(draft, jwksFile, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 

@@ -8,11 +8,11 @@ import health.countersign.app.console.Exit;
 import health.countersign.app.console.LogFile;
 import health.countersign.app.console.ShellLine;
 import health.countersign.app.consortium.Addresses;
-import health.countersign.app.consortium.AgreementFile;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.laptop.Laptop;
 import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.app.laptop.LaptopSettings;
+import health.countersign.member.founding.AgreementFile;
 import health.countersign.member.keys.Agreement;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "up",
         description = {
-            "Runs a whole consortium on this machine.",
+            "Runs a whole consortium, for trials on one machine.",
             "A Kafka broker, a ledger node, every organization's service, the validator and the dashboard "
                     + "run in one JVM. With --processes, --copies or --cluster, each program runs as a separate "
                     + "process and stops with this one.",

@@ -48,6 +48,7 @@ final class Welcome {
                 .orElseGet(() -> addresses.services().keySet().iterator().next());
         List<String> lines = new ArrayList<>();
         lines.add("");
+        lines.add("For trials on one machine: the keys of all organizations are in " + files.directory());
         addresses.services().forEach((organization, uri) -> lines.add(line(organization, uri)));
         lines.add(line("ledger", addresses.ledger()));
         lines.add(line("kafka", addresses.kafka()));

@@ -6,7 +6,17 @@ import picocli.CommandLine.Command;
 @Command(
         name = "consortium",
         description = "Creates a consortium and opens its lanes on a ledger.",
-        footer = {"  countersign consortium init data", "  countersign consortium open data"},
+        footer = {
+            "  countersign consortium prepare --help  the first step of each founder",
+            "  countersign consortium init data       all at once, for trials"
+        },
         exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot access files, Kafka or the ledger."},
-        subcommands = {InitCommand.class, OpenCommand.class})
+        subcommands = {
+            PrepareCommand.class,
+            DraftCommand.class,
+            SignCommand.class,
+            FinishCommand.class,
+            OpenCommand.class,
+            InitCommand.class
+        })
 public final class ConsortiumCommand extends CommandGroup {}

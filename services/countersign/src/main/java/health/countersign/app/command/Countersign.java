@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** The commands for those who operate a consortium, connect to it or audit it. */
 @Command(
         footer = {
-            "  countersign consortium init data     create documents, keys and settings",
+            "  countersign consortium --help        found a consortium",
             "  countersign run medical --settings organizations/hospital-a/medical.yaml",
             "  countersign COMMAND --help           show what a command does"
         },

@@ -1,39 +1,27 @@
 package health.countersign.app.command;
 
-import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
-import health.countersign.app.console.ShellLine;
-import health.countersign.app.consortium.AgreementFile;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.ConsortiumFolder;
-import health.countersign.app.consortium.OrganizationFolder;
-import health.countersign.app.consortium.PostgresBackbone;
-import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.domain.LedgerChain;
-import health.countersign.ledger.tendermint.TendermintNode;
+import health.countersign.member.founding.AgreementFile;
 import health.countersign.member.keys.Agreement;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign consortium init}. */
 @Command(
         name = "init",
         description = {
-            "Creates the documents, keys and settings of a consortium.",
+            "Creates a consortium with all keys in one place, for trials on one machine.",
             "The directory gets the signed consortium document, the first transactions of the lanes, and "
-                    + "a folder for each organization with its keys and the settings of its programs. Each folder "
-                    + "can be moved to the organization's own machine.",
+                    + "a folder for each organization with its keys and the settings of its programs. "
+                    + "Organizations that keep their keys to themselves begin with 'consortium prepare' instead.",
             "If the consortium exists, its document and keys stay, and only the settings are written again."
         },
         footer = {
@@ -43,10 +31,7 @@ import picocli.CommandLine.Spec;
             "      --services 'https://records.{organization}.example'"
         },
         exitCodeList = {"0:Success.", "2:Invalid usage or invalid agreement.", "3:Cannot write files."})
-final class InitCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class InitCommand extends FoundingStep {
     @Parameters(paramLabel = "DIR", description = "Directory to create.")
     private Path directory;
 
@@ -58,14 +43,6 @@ final class InitCommand implements Callable<Integer> {
     private Path agreement;
 
     @Option(
-            names = "--port",
-            paramLabel = "PORT",
-            description = "Port of the first organization's service. The other services use the ports after it. "
-                    + "Notification services use ports 100 higher, and management ports are 1000 higher (default: "
-                    + ProgramPorts.USUAL + ").")
-    private int port = ProgramPorts.USUAL;
-
-    @Option(
             names = "--services",
             paramLabel = "URL",
             description = "Address at which the organizations' services reach each other, with {organization} in place "
@@ -73,77 +50,22 @@ final class InitCommand implements Callable<Integer> {
                     + "the citations for its claims there. Default: on this machine.")
     private String services;
 
-    @Option(
-            names = "--postgres",
-            paramLabel = "URL",
-            description = "Keep the views on this server, jdbc:postgresql://HOST:PORT, each in its own database. "
-                    + "DIR/postgres.sql creates roles and databases. Default: in files.")
-    private String postgres;
-
-    @Option(
-            names = "--chain",
-            paramLabel = "FILE",
-            description = "Tendermint's genesis.json of the ledger. All members sign the chain and validators in it, "
-                    + "and packs then need a proof of each transaction. Default: none, as on the embedded ledger.")
-    private Path chain;
+    @Mixin
+    private ChainOption chain;
 
     @Mixin
-    private BackboneOptions backbone;
+    private SettingsOptions settings;
 
     @Override
-    public Integer call() {
+    int take(Console console) throws IOException {
         Agreement founders = agreement == null ? Agreement.laptop() : AgreementFile.read(agreement);
         ConsortiumFiles files = new ConsortiumFiles(directory);
-        Console console = Console.of(spec);
-        try {
-            ProgramPorts ports = ports();
-            ConsortiumFolder folder = ConsortiumFolder.make(files, founders, chain());
-            write(folder, ports);
-            folder.organizations().forEach(organization -> tell(console, organization));
-            console.line("");
-            console.line("recovery keys are in %s: take them offline".formatted(files.offline()));
-            console.line("next: start Kafka and the ledger, then: "
-                    + backbone.in(ShellLine.of("consortium", "open", directory)));
-        } catch (IOException unwritable) {
-            throw CommandFailure.unreachable(
-                    "the consortium cannot be written: " + unwritable.getMessage(), unwritable);
-        } catch (IllegalArgumentException unusable) {
-            throw new CommandFailure(Exit.USAGE, unusable.getMessage(), unusable);
-        }
+        ProgramPorts ports =
+                services == null ? settings.ports() : settings.ports().servicesAt(services);
+        settings.write(console, directory, ConsortiumFolder.make(files, founders, chain.read()), ports);
+        console.line("for trials on one machine: whoever can read %s can sign for every member".formatted(directory));
+        console.line("recovery keys are in %s: take them offline".formatted(files.offline()));
+        console.line(settings.next(directory));
         return Exit.OK;
-    }
-
-    private ProgramPorts ports() {
-        ProgramPorts ports = ProgramPorts.from(port);
-        return services == null ? ports : ports.servicesAt(services);
-    }
-
-    private Optional<LedgerChain> chain() {
-        if (chain == null) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(TendermintNode.chain(Files.readAllBytes(chain)));
-        } catch (IOException | RuntimeException none) {
-            throw new CommandFailure(Exit.USAGE, chain + " is not a genesis.json of Tendermint", none);
-        }
-    }
-
-    private void write(ConsortiumFolder folder, ProgramPorts ports) throws IOException {
-        if (postgres == null) {
-            folder.writeApart(backbone.backbone(), ports);
-            return;
-        }
-        PostgresBackbone views = new PostgresBackbone(backbone.backbone(), postgres);
-        folder.writeApart(views, ports);
-        views.writeScript(folder, directory.resolve("postgres.sql"));
-    }
-
-    private static void tell(Console console, OrganizationFolder organization) {
-        console.line("%s (%s)".formatted(organization.organization().name(), organization.service()));
-        for (ProgramKind kind : ProgramKind.values()) {
-            console.line("  countersign run %-12s --settings %s"
-                    .formatted(organization.program(kind), organization.settings(kind)));
-        }
     }
 }

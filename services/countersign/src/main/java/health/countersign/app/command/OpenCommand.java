@@ -37,9 +37,7 @@ final class OpenCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(
-            paramLabel = "DIR",
-            description = "Directory that 'consortium init' created, or the genesis.json in it.")
+    @Parameters(paramLabel = "DIR", description = "Directory of the consortium, or the genesis.json in it.")
     private Path directory;
 
     @Mixin

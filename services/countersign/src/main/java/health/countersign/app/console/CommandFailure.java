@@ -1,5 +1,6 @@
 package health.countersign.app.console;
 
+import health.countersign.member.founding.FoundingException;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
@@ -42,6 +43,9 @@ public final class CommandFailure extends RuntimeException {
     }
 
     private static CommandFailure told(Exception failure) {
+        if (failure instanceof FoundingException) {
+            return new CommandFailure(Exit.USAGE, failure.getMessage(), failure);
+        }
         return failure instanceof CommandFailure known
                 ? known
                 : new CommandFailure(Exit.BROKEN, "internal error: " + failure, failure);

@@ -6,6 +6,7 @@ import health.countersign.domain.LedgerChain;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
+import health.countersign.member.founding.FoundingFile;
 import health.countersign.member.keys.Agreement;
 import java.io.IOException;
 import java.net.URI;
@@ -23,9 +24,14 @@ public final class ConsortiumFolder {
     private final ConsortiumFiles files;
     private final Consortium consortium;
 
-    private ConsortiumFolder(ConsortiumFiles files, Consortium consortium) {
+    /** The organizations whose keys are in it. */
+    private final List<Organization> here;
+
+    private ConsortiumFolder(ConsortiumFiles files, Consortium consortium, List<Organization> here) throws IOException {
         this.files = files;
         this.consortium = consortium;
+        this.here = here;
+        LocalTokens.publish(files);
     }
 
     /** Founds the consortium, if it is not there yet, and the issuer of tokens. */
@@ -39,18 +45,29 @@ public final class ConsortiumFolder {
         Founding founding = new Founding(files, Ed25519.preferred());
         Consortium founded = founding.consortium(agreement);
         Consortium consortium = chain.isPresent() ? founding.onChain(founded, chain.get()) : founded;
-        LocalTokens.publish(files);
-        return new ConsortiumFolder(files, consortium);
+        return new ConsortiumFolder(files, consortium, consortium.document().organizations());
+    }
+
+    /** The directory of one founder, once everybody has signed. */
+    public static ConsortiumFolder atHome(ConsortiumFiles files, FoundingFile signed, Organization own)
+            throws IOException {
+        ServiceTokenSettings.accept(files, own.id(), signed.members());
+        return new ConsortiumFolder(files, signed.draft().founded().consortium(), List.of(own));
+    }
+
+    /** The public keys of the tokens with which an organization's service calls others; made if it has none. */
+    public static Object tokenKeys(ConsortiumFiles files, OrganizationId organization) throws IOException {
+        return ServiceTokenSettings.local(files, organization).keySet();
     }
 
     public Consortium consortium() {
         return consortium;
     }
 
-    /** The folders of the organizations, in the order of the document. */
+    /** The folders of the organizations that are here, in the order of the document. */
     public List<OrganizationFolder> organizations() {
-        return IntStream.range(0, consortium.document().organizations().size())
-                .mapToObj(i -> new OrganizationFolder(files, consortium.document(), i))
+        return IntStream.range(0, here.size())
+                .mapToObj(i -> new OrganizationFolder(files, consortium.document(), here.get(i), i, Optional.empty()))
                 .toList();
     }
 
@@ -82,8 +99,7 @@ public final class ConsortiumFolder {
                     ports,
                     Audiences.of(files, each.organization().id().value()));
         }
-        String first = consortium.document().organizations().get(0).id().value();
-        addresses(backbone, ports, first).write(files.addresses());
+        addresses(backbone, ports, here.get(0).id().value()).write(files.addresses());
     }
 
     /** For those who have neither a cluster nor a network yet. */
@@ -120,10 +136,9 @@ public final class ConsortiumFolder {
     }
 
     private Addresses addresses(Backbone backbone, ProgramPorts ports, String notification) throws IOException {
-        List<Organization> organizations = consortium.document().organizations();
         Map<OrganizationId, URI> services = new TreeMap<>();
-        for (int i = 0; i < organizations.size(); i++) {
-            services.put(organizations.get(i).id(), http(ports.api(ProgramKind.SERVICE, i)));
+        for (int i = 0; i < here.size(); i++) {
+            services.put(here.get(i).id(), http(ports.api(ProgramKind.SERVICE, i)));
         }
         Backbone.LedgerAddress ledger = backbone.ledger().get(0);
         return new Addresses(

@@ -1,7 +1,7 @@
 package health.countersign.app.consortium;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.domain.CanonicalJson;
+import health.countersign.app.console.ShellLine;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.LedgerChain;
 import health.countersign.domain.MalformedException;
@@ -12,13 +12,13 @@ import health.countersign.json.StrictJson;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.Transaction;
+import health.countersign.member.founding.Home;
 import health.countersign.member.keys.Agreement;
 import health.countersign.member.keys.ConsortiumFounding;
 import health.countersign.member.keys.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -44,12 +44,16 @@ public final class Founding {
      *     has only a part of a consortium
      */
     public Consortium consortium(Agreement agreement) throws IOException {
+        if (new Home(files.directory(), ed25519).own().isPresent()) {
+            throw CommandFailure.usage("%s has the keys of one organization alone: its settings are written by '%s'"
+                    .formatted(files.directory(), ShellLine.of("consortium", "finish", files.directory())));
+        }
         Consortium consortium = Files.exists(files.consortium())
                 ? ConsortiumFile.read(files.consortium(), ed25519)
                 : founded(agreement);
         requireWhole(consortium);
         if (!Files.exists(files.genesis())) {
-            write(founding.genesis(consortium));
+            founding.writeGenesis(founding.genesis(consortium));
         }
         return consortium;
     }
@@ -133,18 +137,6 @@ public final class Founding {
         } catch (MalformedException | MalformedJsonException | ClassCastException damaged) {
             throw new IOException("the lanes' first transactions in " + file + " are damaged", damaged);
         }
-    }
-
-    private void write(List<Transaction> genesis) throws IOException {
-        Path draft = files.genesis().resolveSibling("genesis.json.new");
-        Files.write(
-                draft,
-                CanonicalJson.bytes(genesis.stream().map(each -> tree(each)).toList()));
-        Files.move(draft, files.genesis(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    }
-
-    private static Object tree(Transaction transaction) {
-        return StrictJson.read(transaction.bytes(), LIMITS);
     }
 
     private static void remove(Path directory) throws IOException {

@@ -32,24 +32,27 @@ public final class OrganizationFolder {
 
     private final ConsortiumFiles files;
     private final ConsortiumDocument document;
+    private final Organization organization;
     private final int index;
     private final Optional<URI> login;
 
-    /** @param index place of the organization in the consortium document, from 0 */
-    OrganizationFolder(ConsortiumFiles files, ConsortiumDocument document, int index) {
-        this(files, document, index, Optional.empty());
-    }
-
-    private OrganizationFolder(ConsortiumFiles files, ConsortiumDocument document, int index, Optional<URI> login) {
+    /** @param index its place among the organizations of this machine, from 0 */
+    OrganizationFolder(
+            ConsortiumFiles files,
+            ConsortiumDocument document,
+            Organization organization,
+            int index,
+            Optional<URI> login) {
         this.files = files;
         this.document = document;
+        this.organization = organization;
         this.index = index;
         this.login = login;
     }
 
     /** The same folder of programs whose people sign in at this address. */
     public OrganizationFolder signingInAt(URI address) {
-        return new OrganizationFolder(files, document, index, Optional.of(address));
+        return new OrganizationFolder(files, document, organization, index, Optional.of(address));
     }
 
     /** The program of the organization's own service: {@code medical}, {@code billing} or {@code insurance}. */
@@ -70,7 +73,7 @@ public final class OrganizationFolder {
     }
 
     public Organization organization() {
-        return document.organizations().get(index);
+        return organization;
     }
 
     /** The settings of a program. */

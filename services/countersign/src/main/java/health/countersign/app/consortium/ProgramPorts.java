@@ -2,6 +2,7 @@ package health.countersign.app.consortium;
 
 import health.countersign.domain.OrganizationId;
 import java.net.URI;
+import java.util.Map;
 
 /** The ports of the programs of a consortium on one machine. */
 public interface ProgramPorts {
@@ -33,7 +34,12 @@ public interface ProgramPorts {
      * @throws IllegalArgumentException if it is none
      */
     default ProgramPorts servicesAt(String address) {
-        return new ServiceAddressTemplate(this, address);
+        return ServicesElsewhere.of(this, address);
+    }
+
+    /** The same with the address of each. */
+    default ProgramPorts servicesAt(Map<OrganizationId, URI> addresses) {
+        return new ServicesElsewhere(this, addresses::get);
     }
 
     /**

@@ -1,11 +1,14 @@
 package health.countersign.app.consortium;
 
+import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.founding.MemberFile;
 import health.countersign.platform.auth.LocalIssuer;
 import health.countersign.platform.operations.WallClock;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,9 +56,10 @@ final class ServiceTokenSettings {
             OrganizationId other = each.id();
             if (!other.equals(organization)) {
                 String name = issuer(other);
-                Path keys = files.organization(organization).resolve("jwks-" + name + ".json");
-                LocalIssuer.at(files.organization(other).resolve(KEY), name, WallClock.system())
-                        .publish(keys);
+                Path keys = keySet(files, organization, other);
+                if (Files.exists(files.keys(other))) {
+                    local(files, other).publish(keys);
+                }
                 issuers.put(
                         name,
                         Map.of(
@@ -68,6 +72,25 @@ final class ServiceTokenSettings {
             }
         }
         return issuers;
+    }
+
+    /** Puts into an organization's folder the public keys of those whose folders are on other machines. */
+    static void accept(ConsortiumFiles files, OrganizationId organization, List<MemberFile> members)
+            throws IOException {
+        for (MemberFile member : members) {
+            OrganizationId other = member.organization().id();
+            if (!other.equals(organization)) {
+                Files.write(keySet(files, organization, other), CanonicalJson.bytes(member.tokenKeys()));
+            }
+        }
+    }
+
+    static LocalIssuer local(ConsortiumFiles files, OrganizationId organization) throws IOException {
+        return LocalIssuer.at(files.organization(organization).resolve(KEY), issuer(organization), WallClock.system());
+    }
+
+    private static Path keySet(ConsortiumFiles files, OrganizationId at, OrganizationId of) {
+        return files.organization(at).resolve("jwks-" + issuer(of) + ".json");
     }
 
     private static String issuer(OrganizationId organization) {

@@ -2,22 +2,21 @@ package health.countersign.app.consortium;
 
 import health.countersign.domain.OrganizationId;
 import java.net.URI;
+import java.util.function.Function;
 
-/**
- * Ports of programs whose services have addresses with the name of their organization.
- *
- * @param address of each service, with {@value #ORGANIZATION} in place of the organization's id
- */
-record ServiceAddressTemplate(ProgramPorts ports, String address) implements ProgramPorts {
+/** Ports of programs whose services reach each other at addresses of their own. */
+record ServicesElsewhere(ProgramPorts ports, Function<OrganizationId, URI> address) implements ProgramPorts {
     private static final String ORGANIZATION = "{organization}";
 
-    ServiceAddressTemplate {
-        if (!address.matches("https?://\\S+") || !address.contains(ORGANIZATION)) {
+    /** @param template has {@value #ORGANIZATION} in place of the organization's id */
+    static ServicesElsewhere of(ProgramPorts ports, String template) {
+        if (!template.matches("https?://\\S+") || !template.contains(ORGANIZATION)) {
             throw new IllegalArgumentException(
                     "the address of services must begin with http:// or https:// and hold %s: %s"
-                            .formatted(ORGANIZATION, address));
+                            .formatted(ORGANIZATION, template));
         }
-        URI.create(address.replace(ORGANIZATION, "a"));
+        URI.create(template.replace(ORGANIZATION, "a"));
+        return new ServicesElsewhere(ports, id -> URI.create(template.replace(ORGANIZATION, id.value())));
     }
 
     @Override
@@ -37,6 +36,6 @@ record ServiceAddressTemplate(ProgramPorts ports, String address) implements Pro
 
     @Override
     public URI service(OrganizationId id, int organization) {
-        return URI.create(address.replace(ORGANIZATION, id.value()));
+        return address.apply(id);
     }
 }

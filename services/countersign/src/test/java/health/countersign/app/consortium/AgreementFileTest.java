@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.app.console.CommandFailure;
 import health.countersign.domain.Section;
+import health.countersign.member.founding.AgreementFile;
+import health.countersign.member.founding.FoundingException;
 import health.countersign.member.keys.Agreement;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +43,7 @@ class AgreementFileTest {
         Path file = write(AGREEMENT.replace("any(role:medical)", "any(role:medical"));
 
         assertThatThrownBy(() -> AgreementFile.read(file))
-                .isInstanceOf(CommandFailure.class)
+                .isInstanceOf(FoundingException.class)
                 .hasMessageContaining(file.toString())
                 .hasMessageContaining("/sections/identity/policy");
     }
@@ -50,7 +52,7 @@ class AgreementFileTest {
     void whatIsUnknownIsRefused() throws Exception {
         Path file = write(AGREEMENT.replace("\"lanes\": 2", "\"lanes\": 2, \"lane\": 3"));
 
-        assertThatThrownBy(() -> AgreementFile.read(file)).isInstanceOf(CommandFailure.class);
+        assertThatThrownBy(() -> AgreementFile.read(file)).isInstanceOf(FoundingException.class);
     }
 
     @Test

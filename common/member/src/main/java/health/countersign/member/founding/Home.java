@@ -1,0 +1,158 @@
+package health.countersign.member.founding;
+
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.ledger.ConsortiumFile;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.keys.ConsortiumFounding;
+import health.countersign.member.keys.ConsortiumFounding.Founded;
+import health.countersign.member.keys.Founder;
+import health.countersign.member.keys.KeyDirectory;
+import health.countersign.member.keys.PrivateFiles;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The directory of a consortium at one founder, with the private keys of nobody else. */
+public final class Home {
+    private static final String MEMBER = ".member.json";
+
+    private final Path directory;
+    private final Ed25519 ed25519;
+    private final ConsortiumFounding layout;
+
+    public Home(Path directory, Ed25519 ed25519) {
+        this.directory = directory;
+        this.ed25519 = ed25519;
+        this.layout = new ConsortiumFounding(directory, ed25519);
+    }
+
+    /** Gives the public keys of the tokens of an organization's service, once that has a folder. */
+    public interface TokenKeys {
+        Object read() throws IOException;
+    }
+
+    /**
+     * Makes the founder's keys, and gives the member file with their public halves. Called again it keeps the keys, so
+     * that name, roles and address can be corrected.
+     *
+     * @param offline where the recovery key goes
+     */
+    public Path prepare(Founder founder, URI service, Path offline, TokenKeys tokenKeys) throws IOException {
+        Optional<Organization> before = own().map(MemberFile::organization);
+        if (Files.exists(layout.file())) {
+            throw new FoundingException(directory + " has a consortium already: choose another directory");
+        }
+        if (before.isPresent() ? !before.get().id().equals(founder.id()) : hasKeys()) {
+            throw new FoundingException(
+                    directory + " has other keys already: each organization needs a directory of its own");
+        }
+        KeyDirectory keys = layout.keys(founder.id());
+        Organization.Keys open = before.isPresent() ? before.get().keys() : generate(keys, offline);
+        Path file = directory.resolve(founder.id() + MEMBER);
+        MemberFile.signed(
+                        new Organization(founder.id(), founder.name(), founder.roles(), open),
+                        service,
+                        tokenKeys.read(),
+                        keys.read().approval())
+                .write(file);
+        return file;
+    }
+
+    private boolean hasKeys() {
+        return Files.exists(directory.resolve("organizations"));
+    }
+
+    private Organization.Keys generate(KeyDirectory keys, Path offline) throws IOException {
+        if (Files.notExists(directory)) {
+            PrivateFiles.makeDirectory(directory);
+        }
+        try {
+            return keys.generate(offline);
+        } catch (FileAlreadyExistsException there) {
+            throw new FoundingException("a key already exists: " + there.getFile(), there);
+        }
+    }
+
+    /** The member file of the organization whose keys are here; those of others may lie beside it. */
+    public Optional<MemberFile> own() throws IOException {
+        if (!hasKeys()) {
+            return Optional.empty();
+        }
+        try (Stream<Path> folders = Files.list(directory.resolve("organizations"))) {
+            return folders.map(folder -> directory.resolve(folder.getFileName() + MEMBER))
+                    .filter(Files::exists)
+                    .findFirst()
+                    .map(file -> MemberFile.read(file, ed25519));
+        }
+    }
+
+    /** The copy with this founder's signatures, which it passes on. */
+    public Path founding() {
+        return directory.resolve("founding.json");
+    }
+
+    /** Refuses a draft that does not have this founder as its member file has it. */
+    public void requireNamedIn(FoundingFile file) throws IOException {
+        MemberFile self = self();
+        if (!file.members().contains(self)) {
+            throw new FoundingException("the draft was not made of %s: send that file to whoever makes the draft"
+                    .formatted(directory.resolve(self.organization().id() + MEMBER)));
+        }
+    }
+
+    /** Adds all that this founder can sign by now, and keeps the result in {@link #founding}. */
+    public FoundingFile sign(FoundingFile file) throws IOException {
+        requireNamedIn(file);
+        if (Files.exists(layout.file())) {
+            throw new FoundingException(directory + " has a consortium already: there is nothing more to sign");
+        }
+        OrganizationId self = self().organization().id();
+        FoundingFile all = Optional.of(founding())
+                .filter(Files::exists)
+                .map(kept -> FoundingFile.read(List.of(kept), ed25519))
+                .filter(file::isCopyOf)
+                .map(file::and)
+                .orElse(file);
+        FoundingFile signed = new FoundingFile(
+                all.members(), all.draft().signedBy(self, layout.keys(self).read()));
+        signed.write(founding(), ed25519);
+        return signed;
+    }
+
+    /** These copies and the one that is here, which everybody must have signed; it is kept here. No key is needed. */
+    public FoundingFile finish(List<Path> copies) throws IOException {
+        List<Path> all = new ArrayList<>(copies);
+        if (copies.isEmpty() || Files.exists(founding())) {
+            all.add(founding());
+        }
+        FoundingFile file = FoundingFile.read(all, ed25519);
+        if (own().isPresent()) {
+            requireNamedIn(file);
+        }
+        file.waitsFor().ifPresent(who -> {
+            throw new FoundingException("not everybody has signed: " + who);
+        });
+        Founded founded = file.draft().founded();
+        if (Files.exists(layout.file())
+                && !ConsortiumFile.read(layout.file(), ed25519).equals(founded.consortium())) {
+            throw new FoundingException(directory + " has another consortium already: choose another directory");
+        }
+        Files.createDirectories(directory);
+        file.write(founding(), ed25519);
+        layout.writeGenesis(founded.genesis());
+        ConsortiumFile.write(layout.file(), founded.consortium());
+        return file;
+    }
+
+    private MemberFile self() throws IOException {
+        return own().orElseThrow(() -> new FoundingException(
+                "%s has no organization's keys and member file: 'consortium prepare' makes them".formatted(directory)));
+    }
+}

@@ -1,0 +1,71 @@
+package health.countersign.member.founding;
+
+import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.Fields;
+import health.countersign.domain.MalformedException;
+import health.countersign.json.JsonLimits;
+import health.countersign.json.MalformedJsonException;
+import health.countersign.json.StrictJson;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Files that founders send each other. Each says what kind it is; an editor may have saved it on the way. */
+final class PublicFiles {
+    private static final int MOST_BYTES = 16_000_000;
+    private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
+
+    private PublicFiles() {}
+
+    /** @param kind {@code member} or {@code founding} */
+    static <T> T read(Path file, String kind, Function<Fields, T> reader) {
+        try {
+            Fields fields = Fields.of(tree(file));
+            if (!fields.has("kind") || !wire(kind).equals(fields.raw("kind"))) {
+                throw new FoundingException("%s is not a %s file".formatted(file, kind));
+            }
+            fields.constant("v", 1L);
+            T read = reader.apply(fields);
+            fields.end();
+            return read;
+        } catch (MalformedException | MalformedJsonException | IllegalArgumentException damaged) {
+            throw new FoundingException("%s cannot be used: %s".formatted(file, damaged.getMessage()), damaged);
+        }
+    }
+
+    static Object tree(Path file) {
+        return StrictJson.read(bytes(file), JsonLimits.ofBytes(MOST_BYTES));
+    }
+
+    private static byte[] bytes(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] all = in.readNBytes(MOST_BYTES + 1);
+            int mark = BYTE_ORDER_MARK.length;
+            boolean marked = all.length >= mark && Arrays.equals(all, 0, mark, BYTE_ORDER_MARK, 0, mark);
+            return marked ? Arrays.copyOfRange(all, mark, all.length) : all;
+        } catch (IOException unreadable) {
+            throw new FoundingException("cannot read " + file, unreadable);
+        }
+    }
+
+    /** Writes the file whole or not at all. */
+    static void write(Path file, String kind, Map<String, Object> fields) throws IOException {
+        Map<String, Object> tree = new HashMap<>(fields);
+        tree.put("kind", wire(kind));
+        tree.put("v", 1L);
+        Path draft = file.resolveSibling(file.getFileName() + ".new");
+        Files.write(draft, CanonicalJson.bytes(tree));
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private static String wire(String kind) {
+        return "countersign-" + kind;
+    }
+}

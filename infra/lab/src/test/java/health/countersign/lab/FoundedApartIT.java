@@ -1,0 +1,154 @@
+package health.countersign.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import health.countersign.app.CountersignMain;
+import health.countersign.app.cluster.ProgramProcess;
+import health.countersign.app.cluster.ProgramProcess.Program;
+import health.countersign.app.console.LogFile;
+import health.countersign.domain.OrganizationId;
+import health.countersign.lab.Shell.Said;
+import health.countersign.lab.run.AnyProgram;
+import health.countersign.platform.auth.LocalIssuer;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.processes.FreePorts;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The steps of docs/founding.md, by two organizations whose programs are processes of their own. */
+@Tag("campaign")
+class FoundedApartIT {
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
+
+    private final List<Integer> free = FreePorts.take(5);
+    private final Map<String, Integer> ports = Map.of("lab", free.get(0), "ward", free.get(1));
+    private final String ledger = "http://127.0.0.1:" + free.get(2);
+    private final String backbone = "--kafka 127.0.0.1:%d --ledger %s --ledger-stream ws://127.0.0.1:%d"
+            .formatted(free.get(3), ledger, free.get(4));
+    private final List<ProgramProcess> programs = new ArrayList<>();
+
+    @TempDir
+    private Path root;
+
+    @AfterEach
+    void endPrograms() {
+        programs.forEach(program -> program.process().kill());
+    }
+
+    @Test
+    void whatOneWritesTheOtherCountersignsAndTheirServicesKnowEachOther() throws Exception {
+        LogFile.quiet(false);
+        found();
+        startEverything();
+        String patient = UUID.randomUUID().toString();
+        Files.writeString(
+                root.resolve("patient.json"),
+                "{\"resourceType\": \"Patient\", \"id\": \"%s\", \"name\": [{\"family\": \"Example\"}]}"
+                        .formatted(patient));
+
+        Said submitted = succeed("submit @patient.json --dir @ward --as ward --wait 240");
+
+        assertThat(submitted.text()).contains("committed", "approved by lab");
+        await().atMost(PATIENCE)
+                .until(() -> run("card --patient Example --dir @lab --as lab").exit() == 0);
+        assertThat(whoReadAtTheLab(patient, submitted.card())).contains("\"organization\":\"lab\"");
+        succeed("verify --consortium @lab/consortium.json --ledger " + ledger);
+    }
+
+    private void found() {
+        ports.forEach((id, port) ->
+                succeed("consortium prepare @%s --id %s --name %s --role medical --url http://127.0.0.1:%d"
+                        .formatted(id, id, id, port)));
+        Said draft = succeed(
+                "consortium draft --id valley --out @founding.json @lab/lab.member.json @ward/ward.member.json");
+        String agreed = " --fingerprint "
+                + Pattern.compile("[0-9a-f]{64}")
+                        .matcher(draft.text())
+                        .results()
+                        .findFirst()
+                        .orElseThrow()
+                        .group();
+        succeed("consortium sign @ward @founding.json" + agreed);
+        succeed("consortium sign @lab @ward/founding.json" + agreed);
+        succeed("consortium sign @ward @lab/founding.json" + agreed);
+        ports.forEach((id, port) ->
+                succeed("consortium finish @%s @ward/founding.json --port %d %s".formatted(id, port, backbone)));
+    }
+
+    private void startEverything() {
+        start(AnyProgram.BROKER, "ward/broker.yaml");
+        start(AnyProgram.LEDGER, "ward/ledger.yaml");
+        programs.forEach(ProgramProcess::awaitReady);
+        succeed("consortium open @lab " + backbone);
+        start(AnyProgram.MEDICAL, "ward/organizations/ward/medical.yaml");
+        start(AnyProgram.MEDICAL, "lab/organizations/lab/medical.yaml");
+        start(AnyProgram.VALIDATOR, "lab/organizations/lab/validator.yaml");
+        programs.forEach(ProgramProcess::awaitReady);
+    }
+
+    /** With a management port that is free: that of the settings may not be. */
+    private void start(AnyProgram program, String settings) {
+        int management = FreePorts.take(1).get(0);
+        Map<String, String> overlay = Map.of("COUNTERSIGN_MANAGEMENT_PORT", String.valueOf(management));
+        String name = program + "-" + programs.size();
+        programs.add(ProgramProcess.start(
+                program, new Program(name, root.resolve(settings), management, overlay), root.resolve("logs")));
+    }
+
+    /** Her ward's service asks the laboratory's, by the address and the token keys of the member files. */
+    private String whoReadAtTheLab(String patient, String card) throws IOException, InterruptedException {
+        String token = LocalIssuer.at(root.resolve("ward/issuer/issuer.key"), "countersign-laptop", WallClock.system())
+                .issueToPatient("ward", new OrganizationId("ward"), patient);
+        URI reads = URI.create("http://127.0.0.1:%d/v1/cards/%s/reads/lab".formatted(ports.get("ward"), card));
+        HttpResponse<String> answer = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .build()
+                .send(
+                        HttpRequest.newBuilder(reads)
+                                .header("Authorization", "Bearer " + token)
+                                .build(),
+                        BodyHandlers.ofString());
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        return answer.body();
+    }
+
+    private Said succeed(String command) {
+        Said said = run(command);
+        assertThat(said.exit()).as("%s: %s", command, said.text()).isZero();
+        return said;
+    }
+
+    /** A word that begins with {@code @} is a path in this test's directory. */
+    private Said run(String command) {
+        StringWriter said = new StringWriter();
+        int exit = CountersignMain.commandLine()
+                .setOut(new PrintWriter(said))
+                .setErr(new PrintWriter(said))
+                .execute(Stream.of(command.split(" "))
+                        .map(word -> word.startsWith("@")
+                                ? root.resolve(word.substring(1)).toString()
+                                : word)
+                        .toArray(String[]::new));
+        return new Said(exit, said.toString());
+    }
+}

@@ -1,0 +1,339 @@
+package health.countersign.app.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.app.CountersignMain;
+import health.countersign.app.console.Exit;
+import health.countersign.app.consortium.Founding;
+import health.countersign.domain.Consortium;
+import health.countersign.ledger.ConsortiumFile;
+import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.Transaction;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three founders, each with a directory that stands for its machine. */
+class FoundingApartTest {
+    private static final List<String> FOUNDERS = List.of("desk", "lab", "ward");
+    private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
+
+    @TempDir
+    private Path root;
+
+    private Path draft;
+    private String fingerprint;
+
+    private record Said(int exit, String text) {
+        Said ok() {
+            assertThat(exit).as(text).isZero();
+            return this;
+        }
+
+        void refused(String why) {
+            assertThat(text).contains(why);
+            assertThat(exit).isEqualTo(Exit.USAGE);
+        }
+
+        String fingerprint() {
+            return FINGERPRINT.matcher(text).results().findFirst().orElseThrow().group();
+        }
+    }
+
+    @BeforeEach
+    void everybodyMakesKeysAndOneMakesTheDraft() {
+        FOUNDERS.forEach(id -> prepare(id, id, "medical").ok());
+        draft = root.resolve("draft.json");
+        fingerprint = draft(draft).ok().fingerprint();
+    }
+
+    @Test
+    void foundersWhoSignAtOnceAllEndWithTheSameConsortium() throws IOException {
+        FOUNDERS.forEach(id -> sign(id, draft).ok());
+        Path[] firstRound = FOUNDERS.stream().map(this::sent).toArray(Path[]::new);
+        FOUNDERS.forEach(id -> sign(id, firstRound).ok());
+        Path[] secondRound = FOUNDERS.stream().map(this::sent).toArray(Path[]::new);
+
+        FOUNDERS.forEach(id -> run("finish", root.resolve(id), secondRound).ok());
+
+        Consortium founded = consortium("ward");
+        assertThat(List.of(consortium("desk"), consortium("lab"))).containsOnly(founded);
+        assertThat(founded.document().sealPolicy().text()).isEqualTo("2 of (desk, lab, ward)");
+        assertThat(Founding.genesis(root.resolve("lab/genesis.json")))
+                .extracting(Transaction::id)
+                .isEqualTo(founded.lanes());
+    }
+
+    @Test
+    void somebodyWithoutKeysFinishesWhatWentFromOneToTheNext() throws IOException {
+        run("finish", root.resolve("operator"), signedInTurn()).ok();
+
+        assertThat(consortium("operator").signedByAll(Ed25519.preferred())).isTrue();
+        assertThat(root.resolve("operator/organizations")).doesNotExist();
+    }
+
+    @Test
+    void noPrivateKeyLeavesItsHome() throws IOException {
+        Path signed = signedInTurn();
+        FOUNDERS.forEach(id -> run("finish", root.resolve(id), signed).ok());
+
+        for (String id : FOUNDERS) {
+            assertThat(root.resolve(id).resolve("organizations").toFile().list())
+                    .containsExactly(id);
+            for (Path key : files(root.resolve(id)).stream()
+                    .filter(file -> file.toString().endsWith(".key"))
+                    .toList()) {
+                String text = Files.readString(key);
+                String secret = text.startsWith("{")
+                        ? new JsonObject(text).getString("private")
+                        : text.lines().findFirst().orElseThrow();
+                assertThat(files(root))
+                        .filteredOn(file -> read(file).contains(secret))
+                        .containsExactly(key);
+            }
+        }
+    }
+
+    @Test
+    void settingsNameTheOthersByWhatTheySigned() {
+        run("finish", root.resolve("ward"), signedInTurn(), "--port", 18_000).ok();
+
+        assertThat(read(root.resolve("ward/organizations/ward/medical.yaml")))
+                .contains("lab: https://lab.example", "desk: https://desk.example", "port: 18000");
+        assertThat(new JsonObject(read(root.resolve("ward/organizations/ward/jwks-lab-service.json"))))
+                .isEqualTo(new JsonObject(read(member("lab"))).getJsonObject("tokenKeys"));
+    }
+
+    @Test
+    void nothingIsSignedBeforeSomebodyHasReadItAndGivenItsFingerprint() {
+        Said shown = run("sign", root.resolve("ward"), draft);
+        Said other = run("sign", root.resolve("ward"), draft, "--fingerprint", "0".repeat(64));
+
+        assertThat(shown.text())
+                .contains(
+                        "lab (medical), at https://lab.example",
+                        "written by desk, lab, ward",
+                        "--fingerprint " + fingerprint);
+        assertThat(List.of(shown.exit(), other.exit())).containsOnly(Exit.NO);
+        assertThat(root.resolve("ward/founding.json")).doesNotExist();
+    }
+
+    @Test
+    void validatorsThatSomebodyAddsBetweenTheRoundsAreNotSigned() throws IOException {
+        FOUNDERS.forEach(id -> sign(id, draft).ok());
+        sign("desk", sent("lab"), sent("ward")).ok();
+        JsonObject file = new JsonObject(read(sent("desk")));
+        String key = new JsonObject(read(member("desk")))
+                .getJsonObject("organization")
+                .getJsonObject("keys")
+                .getString("seal");
+        file.getJsonObject("draft")
+                .put("annexSignatures", new JsonObject())
+                .put("ledger", new JsonObject().put("chain", "mine").put("validators", List.of(List.of(key, 1))));
+
+        Said said = sign("ward", Files.writeString(root.resolve("changed.json"), file.encode()));
+
+        assertThat(said.text()).contains("not signed: the file has the fingerprint");
+    }
+
+    @Test
+    void aDraftWithOtherKeysInOurNameIsNotSigned() {
+        prepare("impostor", "ward", "medical").ok();
+        Path forged = root.resolve("forged.json");
+        fingerprint = run(
+                        "draft",
+                        "--id",
+                        "valley",
+                        "--out",
+                        forged,
+                        member("lab"),
+                        root.resolve("impostor/ward.member.json"))
+                .ok()
+                .fingerprint();
+
+        sign("ward", forged).refused("the draft was not made of " + member("ward"));
+    }
+
+    @Test
+    void whatWasChangedOnTheWayIsFoundOut() throws IOException {
+        sign("desk", draft).ok();
+        Path lowered = Files.writeString(
+                root.resolve("lowered.json"), read(sent("desk")).replace("2 of (", "1 of ("));
+        Files.writeString(member("lab"), read(member("lab")).replace("lab.example", "evil.example"));
+
+        sign("ward", lowered).refused("it is not what desk signed");
+        draft(draft).refused("it is not what lab signed");
+    }
+
+    @Test
+    void filesThatAnEditorHasSavedAreTaken() throws IOException {
+        for (Path file : List.of(member("lab"), draft)) {
+            Files.writeString(
+                    file, "\uFEFF" + new JsonObject(read(file)).encodePrettily().replace("\n", "\r\n"));
+        }
+
+        sign("lab", draft).ok();
+        assertThat(draft(draft).ok().fingerprint()).isEqualTo(fingerprint);
+    }
+
+    @Test
+    void whoeverFinishesTooEarlyIsToldForWhomItWaits() {
+        sign("lab", draft).ok();
+
+        run("finish", root.resolve("lab")).refused("round 1 of 2 waits for desk, ward");
+        assertThat(root.resolve("lab/consortium.json")).doesNotExist();
+    }
+
+    @Test
+    void aCorrectedNameKeepsTheKeysAndMakesAnotherDraft() {
+        String key = read(root.resolve("ward/organizations/ward/keys/seal.key"));
+
+        run(
+                        "prepare",
+                        root.resolve("ward"),
+                        "--id",
+                        "ward",
+                        "--name",
+                        "Station Süd",
+                        "--role",
+                        "medical",
+                        "--url",
+                        "https://ward.example")
+                .ok();
+
+        Path second = root.resolve("second.json");
+        assertThat(draft(second).ok().text()).contains("Station Süd");
+        assertThat(read(root.resolve("ward/organizations/ward/keys/seal.key"))).isEqualTo(key);
+        sign("lab", draft, second).refused("are different drafts");
+    }
+
+    @Test
+    void noCommandPutsASecondOrganizationOrConsortiumIntoADirectory() {
+        Path signed = signedInTurn();
+        run("init", root.resolve("trial")).ok();
+
+        prepare("ward", "clinic", "medical").refused("has other keys already");
+        prepare("trial", "clinic", "medical").refused("has a consortium already");
+        run("init", root.resolve("ward")).refused("has the keys of one organization alone");
+        run("finish", root.resolve("trial"), signed).refused("has another consortium already");
+        draft(root.resolve("trial/consortium.json")).refused("is not a founding file");
+    }
+
+    @Test
+    void aDraftNeedsEachFounderOnceAndTermsThatTheyCanSatisfy() throws IOException {
+        prepare("payer", "payer", "insurance").ok();
+        prepare("typo", "typo", "medicl").ok();
+        Path agreement = Files.writeString(root.resolve("agreement.json"), """
+                {"id": "valley", "lanes": 1, "ledger": "embedded", "seal": "2 of (lab, ward)",
+                 "sections": {"identity": {"writers": ["medical"], "readers": ["medical"],
+                                           "policy": "any(role:medical)"}},
+                 "founders": [{"id": "lab", "name": "lab", "roles": ["medical"]},
+                              {"id": "ward", "name": "ward", "roles": ["medical"]}]}""");
+        Object[] own = {"--consortium", agreement, "--out", draft, member("lab")};
+        Object[] usual = {"--id", "valley", "--out", draft, member("lab")};
+
+        assertThat(run("draft", own, member("ward")).ok().text()).contains("with 1 lanes");
+        run("draft", own).refused("the member file of ward is missing");
+        run("draft", own, member("ward"), member("desk")).refused("the agreement has no founder desk");
+        run("draft", usual, member("lab")).refused("two member files of lab");
+        run("draft", usual, member("payer")).refused("nobody can satisfy");
+        run("draft", usual, member("typo")).refused("typo has a role other than");
+        run("draft", usual, draft).refused("is not a member file");
+    }
+
+    /** The file after it has gone round until nobody is waited for. */
+    private Path signedInTurn() {
+        Path file = draft;
+        for (String id : List.of("desk", "lab", "ward", "desk", "lab")) {
+            sign(id, file).ok();
+            file = sent(id);
+        }
+        return file;
+    }
+
+    private Said prepare(String directory, String id, String role) {
+        return run(
+                "prepare",
+                root.resolve(directory),
+                "--id",
+                id,
+                "--name",
+                id,
+                "--role",
+                role,
+                "--url",
+                "https://%s.example".formatted(id));
+    }
+
+    private Said draft(Path out) {
+        return run(
+                "draft",
+                "--id",
+                "valley",
+                "--out",
+                out,
+                FOUNDERS.stream().map(this::member).toArray());
+    }
+
+    private Said sign(String id, Path... copies) {
+        return run("sign", root.resolve(id), copies, "--fingerprint", fingerprint);
+    }
+
+    private Path member(String id) {
+        return root.resolve(id).resolve(id + ".member.json");
+    }
+
+    /** A copy of what a founder has signed so far, as others get it. */
+    private Path sent(String id) {
+        try {
+            return Files.writeString(
+                    Files.createTempFile(root, id, ".json"),
+                    read(root.resolve(id).resolve("founding.json")));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Consortium consortium(String directory) throws IOException {
+        return ConsortiumFile.read(root.resolve(directory).resolve("consortium.json"), Ed25519.preferred());
+    }
+
+    private static List<Path> files(Path directory) throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
+            return all.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Runs {@code countersign consortium}; an array among the words stands for its elements. */
+    private static Said run(Object... words) {
+        String[] arguments = Stream.concat(Stream.of("consortium"), Stream.of(words))
+                .flatMap(word -> word instanceof Object[] several ? Arrays.stream(several) : Stream.of(word))
+                .map(String::valueOf)
+                .toArray(String[]::new);
+        StringWriter said = new StringWriter();
+        int exit = CountersignMain.commandLine()
+                .setOut(new PrintWriter(said))
+                .setErr(new PrintWriter(said))
+                .execute(arguments);
+        return new Said(exit, said.toString());
+    }
+}
