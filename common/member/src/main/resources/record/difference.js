@@ -7,11 +7,14 @@ const UNSEEN = new Set(['resourceType', 'id', 'meta', 'text', 'extension', 'impl
 
 const same = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 
+/** Two medicines that are named by references alone would look alike. */
+const told = (value) => said(value) || (value?.reference ?? '');
+
 /** @return for each field that differs, its name and what it said before and after; texts may be empty */
 export function differences(before, after) {
   return [...new Set([...Object.keys(before), ...Object.keys(after)])]
     .filter((name) => !UNSEEN.has(name) && !name.startsWith('_') && !same(before[name], after[name]))
-    .map((name) => ({ field: field(name), before: said(before[name]), after: said(after[name]) }))
+    .map((name) => ({ field: field(name), before: told(before[name]), after: told(after[name]) }))
     .filter((each) => each.before !== each.after);
 }
 

@@ -33,7 +33,7 @@ const label = (path) => path.filter((key) => !/^\d+$/.test(key)).map(field).join
 
 function input({ path, value }) {
   const type = { number: 'number', boolean: 'checkbox' }[typeof value] ?? 'text';
-  const box = el('input', { type, autocomplete: 'off', step: type === 'number' && 'any', value: type === 'checkbox' ? null : value, checked: value === true });
+  const box = el('input', { type, autocomplete: 'off', step: type === 'number' && 'any', required: type === 'number', value: type === 'checkbox' ? null : value, checked: value === true });
   const read = () => ({ number: Number(box.value), boolean: box.checked }[typeof value] ?? box.value.trim());
   return { row: el('label', {}, label(path), box), change: () => ({ path, value: read() }) };
 }

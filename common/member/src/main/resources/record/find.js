@@ -4,7 +4,7 @@ import { el } from './element.js';
 import { joining } from './join.js';
 import { failure, link, quiet } from './parts.js';
 import { gaps } from './person.js';
-import { day, person } from './said.js';
+import { called, day } from './said.js';
 import { words } from './words.js';
 
 const COUNT = 50;
@@ -65,12 +65,12 @@ async function search(server, text) {
 
 const numbersOf = (patients) => [...new Set(patients.flatMap((each) => each.identifier ?? []).map((each) => each.value))].filter((each) => !UUID.test(each)).slice(0, 3).join(', ');
 
-const described = (patient) => [person(patient.name?.[0]) || words.nameless, patient.birthDate && words.born(day(patient.birthDate)), numbersOf([patient])].filter(Boolean).join(', ');
+const described = (patient) => [called(patient) || words.nameless, patient.birthDate && words.born(day(patient.birthDate)), numbersOf([patient])].filter(Boolean).join(', ');
 
 const row = (patients) => {
   const [patient] = patients;
   const numbers = numbersOf(patients);
-  return el('li', {}, link(person(patient.name?.[0]) || words.nameless, `?patient=${encodeURIComponent(patient.id)}`),
+  return el('li', {}, link(called(patient) || words.nameless, `?patient=${encodeURIComponent(patient.id)}`),
     el('div', {}, [patient.birthDate && words.born(day(patient.birthDate)), words.gender[patient.gender], patient.address?.[0]?.city].filter(Boolean).join(' · ')),
     numbers && el('small', {}, `${words.numbers}: ${numbers}`));
 };

@@ -3,7 +3,6 @@
 import { story } from './difference.js';
 import { el } from './element.js';
 import { later, list, part } from './parts.js';
-import { title } from './resource.js';
 import { time } from './said.js';
 import { words } from './words.js';
 
@@ -21,7 +20,7 @@ async function read(view) {
 const difference = ({ field, before, after }) => el('li', {}, `${field}: `, el('del', {}, before || words.nothing), ' → ', el('ins', {}, after || words.nothing));
 
 const version = (view) => (each) => [
-  el('strong', {}, title(each.resource)), ' ',
+  el('strong', {}, view.record.title(each)), ' ',
   el('span', {}, each.isNew ? words.added : words.changed),
   each.isNew ? null : el('ul', { class: 'differences' }, each.differences.length ? each.differences.map(difference) : el('li', {}, words.nothingVisible)),
   el('small', {}, [view.consortium.name(each.author), each.at && time(each.at)].filter(Boolean).join(', ')),

@@ -3,7 +3,7 @@
 import { el } from './element.js';
 import { item } from './entry.js';
 import { list, part, quiet } from './parts.js';
-import { isCurrent, isTaken, when } from './resource.js';
+import { hasValue, isCurrent, isTaken, when } from './resource.js';
 import { day } from './said.js';
 import { words } from './words.js';
 
@@ -45,8 +45,12 @@ export const vaccinationsPart = (view) => {
 };
 
 /** Whatever else there is, by kind: nothing on a card is out of reach. */
+export const rest = (record) => record.types
+  .map((type) => [type, type === 'Observation' ? record.of(type).filter((each) => !hasValue(each.resource)) : !PLACED.has(type) && record.of(type)])
+  .filter(([, all]) => all.length > 0);
+
 export function restPart(view) {
-  const kinds = view.record.types.filter((type) => !PLACED.has(type)).map((type) => [type, view.record.of(type)]);
+  const kinds = rest(view.record);
   return kinds.length > 0 && part(words.rest, kinds.map(([type, all]) => el('details', {},
     el('summary', {}, `${words.entries[type] ?? type} (${all.length})`), list(all, (each) => item(each, view), ''))));
 }

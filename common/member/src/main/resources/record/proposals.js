@@ -4,7 +4,7 @@ import { reasons } from './change.js';
 import { answerRefusal } from './edit.js';
 import { el } from './element.js';
 import { button, failure, later, list, part } from './parts.js';
-import { detail, title } from './resource.js';
+import { detail } from './resource.js';
 import { time } from './said.js';
 import { words } from './words.js';
 
@@ -31,7 +31,7 @@ export function waitingPart(view) {
   const { unconfirmed, organization } = view.record;
   if (!unconfirmed.length) return null;
   const part$ = part(words.waiting, list(unconfirmed, (entry) => [
-    el('strong', {}, title(entry.resource)), el('div', {}, detail(entry.resource)),
+    el('strong', {}, view.record.title(entry)), el('div', {}, detail(entry.resource)),
     el('div', { class: 'state' }, where(entry, view)),
     el('small', {}, words.recordedBy(view.consortium.name(entry.author), entry.at && time(entry.at))),
     !view.isPatient && entry.author === organization && entry.state !== 'endorsed' && withdraw(entry.version, view),
@@ -41,12 +41,12 @@ export function waitingPart(view) {
 }
 
 /** What this organization can read of a change. */
-const content = (report) => (report.entries?.length
-  ? el('ul', { class: 'differences' }, report.entries.map(({ resource }) => el('li', {}, el('strong', {}, title(resource)), ' ', detail(resource))))
+const content = (report, view) => (report.entries?.length
+  ? el('ul', { class: 'differences' }, report.entries.map(({ resource }) => el('li', {}, el('strong', {}, view.record.title({ card: report.card, resource })), ' ', detail(resource))))
   : el('p', { class: 'quiet' }, words.contentClosed));
 
 const lost = (view) => (report) => [
-  content(report),
+  content(report, view),
   el('div', { class: 'state' }, `${words.outcomes[report.outcome?.code] ?? report.outcome?.sentence ?? report.state}`, report.outcome?.why && el('span', { lang: 'en' }, ` (${report.outcome.why})`)),
   report.refusals.length ? reasons(report, view.consortium) : null,
   !view.isPatient && report.author === view.record.organization && report.entries?.length > 0 && button(words.answer, () => answerRefusal(report, view)),

@@ -2,8 +2,8 @@
 
 import { isMistaken, title, when } from './resource.js';
 
-/** What a reference names on its card, however it was signed: urn:uuid:…, Type/… or an address. */
-const target = (reference) => reference?.reference?.split(/[/:]/).pop();
+/** What a reference names on its card, however it was signed: Type/id, an address, or the id alone of urn:uuid:id. */
+const target = (reference) => String(reference?.reference).replace(/\/_history\/.*/, '').replace(/^urn:uuid:/, '').split('/').slice(-2).join('/');
 
 /** What has the same key, together. */
 export function group(all, key) {
@@ -45,7 +45,7 @@ export class Record {
       .flatMap(([section, each]) => each[list].map((entry) => ({ ...entry, section, card: card.card }))));
     this.entries = newestFirst(all('entries'));
     this.unconfirmed = all('unconfirmed');
-    this.entries.forEach((entry) => this.#byName.set(`${entry.card} ${entry.id}`, entry));
+    this.entries.forEach((entry) => this.#byName.set(`${entry.card} ${entry.id}`, entry).set(`${entry.card} ${entry.type}/${entry.id}`, entry));
     this.#standing = group(this.entries.filter((each) => !isMistaken(each.resource)), (each) => each.type);
   }
 
@@ -66,7 +66,8 @@ export class Record {
   /** The name of an entry; a medicine may be described by another one. */
   title(entry) {
     const medicine = this.target(entry, entry.resource.medicationReference);
-    return title(medicine?.type === 'Medication' ? medicine.resource : entry.resource);
+    const described = medicine?.type === 'Medication' && (medicine.resource.code || medicine.resource.ingredient);
+    return title(described ? medicine.resource : entry.resource);
   }
 
   /** The Patient who says most: two cards that are joined have several. */

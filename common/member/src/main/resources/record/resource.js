@@ -1,10 +1,11 @@
 // What a resource is called, when it was, and what else a reader wants to know at a glance.
 
-import { address, code, concept, day, dose, money, person, said } from './said.js';
+import { address, called, code, concept, day, dose, many, money, said } from './said.js';
 import { words } from './words.js';
 
 /** When it happened, in the order in which FHIR's types say it; a text that sorts. */
-export const when = (resource) => resource.effectiveDateTime ?? resource.effectivePeriod?.start ?? resource.onsetDateTime ?? resource.authoredOn
+export const when = (resource) => resource.effectiveDateTime ?? resource.effectivePeriod?.start ?? resource.effectiveInstant ?? resource.onsetDateTime
+  ?? resource.onsetPeriod?.start ?? resource.authoredOn
   ?? resource.occurrenceDateTime ?? resource.performedDateTime ?? resource.performedPeriod?.start ?? resource.period?.start ?? resource.started
   ?? resource.recordedDate ?? resource.created ?? resource.date ?? resource.issued ?? resource.dateTime ?? '';
 
@@ -13,42 +14,58 @@ const kind = (resource) => words.entries[resource.resourceType] ?? resource.reso
 /** A code alone says nothing without the kind of entry. */
 const coded = (resource, what) => concept(what) && (concept(what) === code(what) && /\d/.test(code(what)) ? `${kind(resource)} ${code(what)}` : concept(what));
 
-const named = (concepts) => [concepts ?? []].flat().map(concept).find((text) => text && !/^[a-z-]+$|^\d+$/.test(text));
+const named = (concepts) => many(concepts).map(concept).find((text) => text && !/^[a-z-]+$|^\d+$/.test(text));
 
 /** The name of an entry; the kind of entry if it says nothing better. */
 export function title(resource) {
-  const what = resource.medicationCodeableConcept ?? resource.vaccineCode ?? resource.code ?? resource.suppliedItem?.itemCodeableConcept ?? resource.item?.[0]?.productOrService;
-  return (resource.resourceType === 'Patient' && person(resource.name?.[0]))
-    || coded(resource, what) || resource.medicationReference?.display || named(resource.type) || named(resource.category)
+  const contained = many(resource.contained).find((each) => `#${each.id}` === resource.medicationReference?.reference);
+  const what = resource.medicationCodeableConcept ?? contained?.code ?? resource.vaccineCode ?? resource.code ?? resource.suppliedItem?.itemCodeableConcept ?? resource.item?.[0]?.productOrService;
+  return (resource.resourceType === 'Patient' && called(resource))
+    || coded(resource, what) || said(many((contained ?? resource).ingredient).map((each) => [each.itemCodeableConcept, each.strength]))
+    || resource.medicationReference?.display || named(resource.type) || named(resource.category)
     || (typeof resource.name === 'string' && resource.name) || kind(resource);
 }
 
 export const isMistaken = (resource) => resource.status === 'entered-in-error' || code(resource.verificationStatus) === 'entered-in-error';
 
-/** Whether a medicine is taken today. A period includes its last day, month or year. */
-export function isTaken(resource) {
-  const last = resource.effectivePeriod?.end?.slice(0, 10) ?? '';
+/** A period includes its last day, month or year. */
+function isOver(period) {
+  const last = String(period?.end ?? '').slice(0, 10);
   const today = new Date().toLocaleDateString('sv'); // as FHIR writes it
-  return ['active', 'on-hold', 'unknown', undefined].includes(resource.status) && (!last || last >= today.slice(0, last.length));
+  return /^\d{4}/.test(last) && last < today.slice(0, last.length);
 }
 
-/** Whether a problem is there today; one that does not say is. */
-export const isCurrent = (resource) => !resource.abatementDateTime && !['inactive', 'remission', 'resolved'].includes(code(resource.clinicalStatus));
+const doses = (resource) => many(resource.dosageInstruction ?? resource.dosage);
+
+/** Whether a medicine is taken today. An order not to give one stands there, too, and says so. */
+export const isTaken = (resource) => ['active', 'on-hold', 'unknown', undefined].includes(resource.status) && !isOver(resource.effectivePeriod)
+  && !(doses(resource).length > 0 && doses(resource).every((each) => isOver(each.timing?.repeat?.boundsPeriod)));
+
+/** Whether a problem or an allergy is there today; one that does not say is. */
+export const isCurrent = (resource) => !Object.keys(resource).some((key) => key.startsWith('abatement'))
+  && !['inactive', 'remission', 'resolved'].includes(code(resource.clinicalStatus)) && code(resource.verificationStatus) !== 'refuted';
+
+/** States without which an entry would be misread. */
+const TELLING = new Set(['on-hold', 'stopped', 'cancelled', 'not-done', 'not-taken', 'draft', 'intended', 'preliminary', 'refuted', 'unconfirmed', 'provisional', 'differential', 'resolved', 'inactive', 'remission']);
+
+/** What turns the meaning of an entry, such as that something was not done. */
+export const caveat = (resource) => [resource.doNotPerform === true && words.doNot,
+  ...[resource.status, code(resource.verificationStatus), code(resource.clinicalStatus)].filter((each) => TELLING.has(each)).map(said)].filter(Boolean).join(', ');
 
 /** What stands below the name. */
 export function detail(resource) {
   const parts = {
-    MedicationRequest: () => [(resource.dosageInstruction ?? []).map(dose).join('; '), resource.status === 'on-hold' && words.codes['on-hold'], resource.authoredOn && words.since(day(resource.authoredOn)), resource.requester?.display],
-    MedicationStatement: () => [(resource.dosage ?? []).map(dose).join('; '), when(resource) && words.since(day(when(resource)))],
+    MedicationRequest: () => [doses(resource).map(dose).join('; '), resource.authoredOn && words.since(day(resource.authoredOn)), resource.requester?.display],
+    MedicationStatement: () => [doses(resource).map(dose).join('; '), when(resource) && words.since(day(when(resource)))],
     Condition: () => [when(resource) && words.since(day(when(resource))), resource.abatementDateTime && words.until(day(resource.abatementDateTime))],
-    Observation: () => [value(resource), day(when(resource))],
-    AllergyIntolerance: () => [said(resource.reaction?.flatMap((each) => each.manifestation ?? [])), resource.criticality && `${words.fields.criticality}: ${said(resource.criticality)}`],
-    Patient: () => [day(resource.birthDate), said(resource.telecom), (resource.address ?? []).map(address).join('; ')],
+    Observation: () => [value(resource) || said(resource.dataAbsentReason), day(when(resource))],
+    AllergyIntolerance: () => [said(many(resource.reaction).flatMap((each) => many(each.manifestation))), resource.criticality && `${words.fields.criticality}: ${said(resource.criticality)}`],
+    Patient: () => [day(resource.birthDate), said(resource.telecom), many(resource.address).map(address).join('; ')],
     Claim: () => [money(resource.total), day(resource.created)],
     ExplanationOfBenefit: () => [money(resource.payment?.amount), day(resource.created)],
     PaymentNotice: () => [money(resource.amount), day(resource.created)],
   };
-  return (parts[resource.resourceType]?.() ?? [day(when(resource))]).filter(Boolean).join(' · ');
+  return [caveat(resource), ...parts[resource.resourceType]?.() ?? [day(when(resource))]].filter(Boolean).join(' · ');
 }
 
 /** Whether an Observation found anything. */
@@ -58,5 +75,5 @@ export const hasValue = (resource) => Object.keys(resource).some((key) => key.st
 export function value(resource) {
   const found = Object.entries(resource).find(([key]) => key.startsWith('value'));
   if (found) return said(found[1]);
-  return (resource.component ?? []).map((part) => `${concept(part.code)} ${value(part)}`).join(', ');
+  return many(resource.component).map((part) => `${concept(part.code)} ${value(part)}`).join(', ');
 }

@@ -2,12 +2,15 @@
 
 import { language, words } from './words.js';
 
+/** What FHIR has as a list; files of other systems may have a single value there. */
+export const many = (value) => [value ?? []].flat();
+
 const DAY = /^\d{4}(-\d\d){0,2}$/;
 
 /** A date as people write it; a year or month stays one, and a day is the same in every time zone. */
 export function day(text) {
   if (!text) return '';
-  if (!DAY.test(text)) return moment(text, { dateStyle: 'medium' });
+  if (!DAY.test(text)) return /^\d{4}-\d\d-\d\dT/.test(text) ? moment(text, { dateStyle: 'medium' }) : String(text);
   if (text.length === 4) return text;
   return moment(`${text}-01`.slice(0, 10), text.length === 7 ? { month: 'long', year: 'numeric', timeZone: 'UTC' } : { dateStyle: 'medium', timeZone: 'UTC' });
 }
@@ -29,37 +32,55 @@ function moment(at, form) {
 }
 
 /** A dose of 0.125 mg is not one of 0.13 mg. */
-export const number = (value) => format(Intl.NumberFormat, { maximumFractionDigits: Math.abs(value) < 1 ? 6 : 3 }).format(value);
+export const number = (value) => (typeof value === 'number' ? format(Intl.NumberFormat, { maximumSignificantDigits: 15 }).format(value) : String(value));
 
 export function money(sum) {
   if (sum?.value === undefined) return '';
-  if (!/^[A-Z]{3}$/.test(sum.currency ?? '')) return number(sum.value);
+  if (typeof sum.value !== 'number' || !/^[A-Z]{3}$/.test(sum.currency ?? '')) return [number(sum.value), sum.currency].filter(Boolean).join(' ');
   return format(Intl.NumberFormat, { style: 'currency', currency: sum.currency }).format(sum.value);
 }
 
 export const quantity = (value) => (value?.value === undefined ? '' : [value.comparator, number(value.value), (value.unit ?? value.code)?.replace(/[{}]/g, '')].filter(Boolean).join(' '));
 
-export const code = (concept) => concept?.coding?.[0]?.code;
+export const range = ({ low, high }) => (low && high ? `${quantity(low)} – ${quantity(high)}` : (low && `≥ ${quantity(low)}`) || (high && `≤ ${quantity(high)}`) || '');
+
+const ratio = ({ numerator, denominator }) => [numerator, denominator].map(quantity).join(denominator?.unit ?? denominator?.code ? ' / ' : ':');
+
+export const code = (concept) => many(concept?.coding)[0]?.code;
 
 /** What a CodeableConcept or Coding says. */
 export function concept(value) {
-  const coding = value?.coding?.find((each) => each.display) ?? value?.coding?.[0];
+  const coding = many(value?.coding).find((each) => each.display) ?? many(value?.coding)[0];
   return value?.text ?? value?.display ?? coding?.display ?? words.codes[coding?.code ?? value?.code] ?? coding?.code ?? value?.code ?? '';
 }
 
-export const person = (name) => name?.text ?? [...(name?.prefix ?? []), ...(name?.given ?? []), name?.family, ...(name?.suffix ?? [])].filter(Boolean).join(' ');
+export const person = (name) => name?.text ?? [name?.prefix, name?.given, name?.family, name?.suffix].flat().filter(Boolean).join(' ');
 
-export const address = (value) => value.text ?? [...(value.line ?? []), [value.postalCode, value.city].filter(Boolean).join(' '), value.state, value.country].filter(Boolean).join(', ');
+const isEarlier = (name) => ['old', 'maiden'].includes(name.use);
+
+/** What a Patient is called today. */
+export function called(patient) {
+  const names = many(patient.name);
+  return person(names.find((each) => each.use === 'official' && !each.period?.end) ?? names.find((each) => !isEarlier(each)) ?? names[0]);
+}
+
+export const address = (value) => value.text ?? [...many(value.line), [value.postalCode, value.city].filter(Boolean).join(' '), value.state, value.country].filter(Boolean).join(', ');
+
+const upTo = (least, most) => (most ? `${number(least)}–${number(most)}` : least);
+
+function timing({ repeat = {}, code: named } = {}) {
+  const unit = words.every[repeat.periodUnit];
+  const often = unit && repeat.period ? words.often(upTo(repeat.frequency ?? 1, repeat.frequencyMax), upTo(repeat.period, repeat.periodMax), unit) : concept(named);
+  return [often, ...[repeat.dayOfWeek, repeat.when, repeat.timeOfDay].flatMap(many).map((each) => words.whenTaken[each] ?? each), repeat.boundsPeriod?.end && words.until(day(repeat.boundsPeriod.end))];
+}
 
 /** Such as "5 mg, 2 × a day". */
 export function dose(value) {
-  const amount = value.doseAndRate?.[0] ?? value;
-  const range = amount.doseRange && `${quantity(amount.doseRange.low)} – ${quantity(amount.doseRange.high)}`;
-  const repeat = value.timing?.repeat;
-  const unit = words.every[repeat?.periodUnit];
-  const often = unit && repeat.period ? words.often(repeat.frequency ?? 1, repeat.period, unit) : concept(value.timing?.code);
-  const exact = [quantity(amount.doseQuantity) || range, often, value.asNeededBoolean && !value.text && words.asNeeded].filter(Boolean).join(', ');
-  return [value.text, exact].filter(Boolean).join(' · ');
+  const amount = many(value.doseAndRate)[0] ?? {};
+  const amounts = [amount.doseQuantity, amount.doseRange, amount.rateQuantity, amount.rateRange, amount.rateRatio].map(said);
+  const needed = value.asNeededCodeableConcept ? `${words.asNeeded}: ${concept(value.asNeededCodeableConcept)}` : value.asNeededBoolean && words.asNeeded;
+  const exact = [...amounts, ...timing(value.timing), needed, value.maxDosePerPeriod && words.atMost(ratio(value.maxDosePerPeriod))];
+  return [value.text, exact.filter(Boolean).join(', ')].filter(Boolean).join(' · ');
 }
 
 const period = (value) => [value.start, value.end].map(day).filter((text, at, all) => text && text !== all[at - 1]).join(' – ');
@@ -74,9 +95,11 @@ export function said(value) {
   if (typeof value !== 'object') return words.codes[value] ?? (/^\d{4}-\d\d(-\d\d|$)/.test(value) ? day(value) : String(value));
   if (value.family || value.given) return person(value);
   if (value.line || value.city) return address(value);
-  if (value.timing || value.doseAndRate || value.asNeededBoolean) return dose(value);
+  if (value.timing || value.doseAndRate || value.asNeededBoolean || value.asNeededCodeableConcept) return dose(value);
+  if (value.numerator) return ratio(value);
+  if ((value.low || value.high) && !value.text) return range(value);
   if (value.currency) return money(value);
-  if (typeof value.value === 'number') return quantity(value);
+  if (typeof value.value === 'number' || value.unit) return quantity(value);
   if (value.coding || (value.code && value.system)) return concept(value);
   if (value.start || value.end) return period(value);
   if (value.system && value.value) return value.value;

@@ -75,6 +75,8 @@ const en = {
   shares: (names) => `Shared by ${names}`,
   allergies: 'Allergies',
   noAllergies: 'No allergies recorded',
+  noAllergiesToday: 'No current allergies recorded',
+  earlierAllergies: 'Allergies that are over or ruled out',
   medicalClosed: 'Medical entries are not shown to this organization.',
   identityClosed: 'Who this is, is not shown to this organization.',
 
@@ -96,6 +98,7 @@ const en = {
   trend: 'Before',
   high: 'too high',
   low: 'too low',
+  abnormal: 'abnormal',
   vaccinations: 'Vaccinations',
   rest: 'Everything else',
   since: (day) => `since ${day}`,
@@ -212,10 +215,18 @@ const en = {
   codes: {
     active: 'active', completed: 'completed', stopped: 'stopped', 'on-hold': 'paused', 'entered-in-error': 'entered in error', final: 'final', resolved: 'over',
     finished: 'over', complete: 'answered', partial: 'partly answered', queued: 'is being looked at', error: 'could not be handled', high: 'high', low: 'low', female: 'female', male: 'male', true: 'yes', false: 'no',
+    cancelled: 'cancelled', 'not-done': 'not done', 'not-taken': 'not taken', draft: 'draft', intended: 'intended', preliminary: 'preliminary', refuted: 'ruled out', unconfirmed: 'suspected',
+    provisional: 'provisional', differential: 'one of several possible', inactive: 'inactive', remission: 'in remission',
+  },
+  whenTaken: {
+    MORN: 'in the morning', NOON: 'at noon', AFT: 'in the afternoon', EVE: 'in the evening', NIGHT: 'at night', HS: 'at bedtime', AC: 'before meals', PC: 'after meals',
+    mon: 'Monday', tue: 'Tuesday', wed: 'Wednesday', thu: 'Thursday', fri: 'Friday', sat: 'Saturday', sun: 'Sunday',
   },
   every: { h: ['hour', 'hours'], d: ['day', 'days'], wk: ['week', 'weeks'], mo: ['month', 'months'], min: ['minute', 'minutes'], a: ['year', 'years'], s: ['second', 'seconds'] },
   often: (times, period, unit) => `${times} × ${period === 1 ? `a ${unit[0]}` : `in ${period} ${unit[1]}`}`,
   asNeeded: 'as needed',
+  atMost: (most) => `at most ${most}`,
+  doNot: 'NOT TO BE GIVEN OR DONE',
 };
 
 const changesDe = (n) => (n === 1 ? '1 Änderung ist' : `${n} Änderungen sind`);
@@ -293,6 +304,8 @@ const de = {
   shares: (names) => `Geteilt von ${names}`,
   allergies: 'Allergien',
   noAllergies: 'Keine Allergien erfasst',
+  noAllergiesToday: 'Keine aktuellen Allergien erfasst',
+  earlierAllergies: 'Frühere oder ausgeschlossene Allergien',
   medicalClosed: 'Medizinische Einträge werden dieser Organisation nicht gezeigt.',
   identityClosed: 'Wer das ist, wird dieser Organisation nicht gezeigt.',
 
@@ -314,6 +327,7 @@ const de = {
   trend: 'Davor',
   high: 'zu hoch',
   low: 'zu niedrig',
+  abnormal: 'auffällig',
   vaccinations: 'Impfungen',
   rest: 'Alles andere',
   since: (day) => `seit ${day}`,
@@ -430,10 +444,18 @@ const de = {
   codes: {
     active: 'aktuell', completed: 'abgeschlossen', stopped: 'abgesetzt', 'on-hold': 'pausiert', 'entered-in-error': 'irrtümlich erfasst', final: 'endgültig', resolved: 'vorbei',
     finished: 'vorbei', complete: 'beantwortet', partial: 'teilweise beantwortet', queued: 'wird geprüft', error: 'nicht zu bearbeiten', high: 'hoch', low: 'niedrig', female: 'weiblich', male: 'männlich', true: 'ja', false: 'nein',
+    cancelled: 'storniert', 'not-done': 'nicht erfolgt', 'not-taken': 'nicht genommen', draft: 'Entwurf', intended: 'geplant', preliminary: 'vorläufig', refuted: 'ausgeschlossen', unconfirmed: 'Verdacht',
+    provisional: 'vorläufig', differential: 'eine von mehreren möglichen', inactive: 'inaktiv', remission: 'in Remission',
+  },
+  whenTaken: {
+    MORN: 'morgens', NOON: 'mittags', AFT: 'nachmittags', EVE: 'abends', NIGHT: 'nachts', HS: 'vor dem Schlafen', AC: 'vor dem Essen', PC: 'nach dem Essen',
+    mon: 'Montag', tue: 'Dienstag', wed: 'Mittwoch', thu: 'Donnerstag', fri: 'Freitag', sat: 'Samstag', sun: 'Sonntag',
   },
   every: { h: ['Stunde', 'Stunden'], d: ['Tag', 'Tagen'], wk: ['Woche', 'Wochen'], mo: ['Monat', 'Monaten'], min: ['Minute', 'Minuten'], a: ['Jahr', 'Jahren'], s: ['Sekunde', 'Sekunden'] },
   often: (times, period, unit) => `${times} × ${period === 1 ? `pro ${unit[0]}` : `in ${period} ${unit[1]}`}`,
   asNeeded: 'bei Bedarf',
+  atMost: (most) => `höchstens ${most}`,
+  doNot: 'NICHT GEBEN ODER DURCHFÜHREN',
 };
 
 const KEY = 'countersign.language';

@@ -2,17 +2,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mistaken, replace } from './change.js';
-import { bills, state } from './claims.js';
+import { bills, paid, state } from './claims.js';
 import { differences, story } from './difference.js';
 import { corrected, values } from './edit.js';
 import { date, people, searches } from './find.js';
-import { news } from './medical.js';
+import { news, rest } from './medical.js';
 import { age, gaps } from './person.js';
 import { readers } from './reads.js';
 import { Record } from './record.js';
 import { detail, isCurrent, isTaken, title } from './resource.js';
 import { off, series } from './results.js';
-import { day, said } from './said.js';
+import { called, day, said } from './said.js';
 import { languages } from './words.js';
 
 const section = (...entries) => ({ readable: true, entries, unconfirmed: [] });
@@ -137,4 +137,69 @@ test('values that nobody foresaw are words, too', () => {
   assert.equal(title({ resourceType: 'Claim', item: [{ productOrService: { text: 'Check-up' } }], type: { coding: [{ code: 'professional' }] } }), 'Check-up');
   assert.equal(title({ resourceType: 'Observation', code: { coding: [{ code: '8867-4' }] } }), 'Result 8867-4');
   assert.equal(detail({ resourceType: 'Observation', valueQuantity: { value: 1.5, unit: 'mmol/l' }, effectiveDateTime: '2026-01-02' }), '1.5 mmol/l · Jan 2, 2026');
+});
+
+const coded = (code, system) => ({ coding: [{ system, code }] });
+const euros = (value) => ({ value, currency: 'EUR' });
+
+test('systems that number each type from 1 keep their claims and medicines apart', () => {
+  const record = new Record([card(
+    [{ resourceType: 'Medication', id: '1', code: { text: 'Digoxin' } }, { resourceType: 'MedicationRequest', id: '1', medicationReference: { reference: 'Medication/1/_history/2' } }],
+    [{ resourceType: 'Claim', id: '1' }, { resourceType: 'ExplanationOfBenefit', id: '1', claim: { reference: 'https://payer.example/fhir/Claim/1' } }],
+  )]);
+  assert.equal(record.title(record.of('MedicationRequest')[0]), 'Digoxin');
+  assert.deepEqual(bills(record).map(state), ['answered']);
+});
+
+test('a medicine has its name also where the order contains it', () => {
+  const order = (medication) => ({ resourceType: 'MedicationRequest', contained: [{ id: 'med', ...medication }], medicationReference: { reference: '#med' } });
+  assert.equal(title(order({ code: { text: 'Warfarin' } })), 'Warfarin');
+  assert.equal(title(order({ ingredient: [{ itemCodeableConcept: { text: 'Urea' } }] })), 'Urea');
+  assert.equal(differences({ medicationReference: { reference: 'Medication/1' } }, { medicationReference: { reference: 'Medication/2' } }).length, 1);
+});
+
+test('what was ruled out, not done or forbidden does not read as its opposite', () => {
+  assert.deepEqual([{ verificationStatus: coded('refuted') }, { abatementString: 'as a child' }, { verificationStatus: coded('provisional') }].map(isCurrent), [false, false, true]);
+  assert.deepEqual([
+    { resourceType: 'Immunization', status: 'not-done' },
+    { resourceType: 'Condition', verificationStatus: coded('unconfirmed') },
+    { resourceType: 'MedicationRequest', status: 'active', doNotPerform: true },
+  ].map(detail), ['not done', 'suspected', 'NOT TO BE GIVEN OR DONE']);
+});
+
+test('a dose says when, how much at most, and until when', () => {
+  const timing = (repeat) => ({ timing: { repeat } });
+  assert.deepEqual([
+    { ...timing({ frequency: 1, frequencyMax: 3, period: 1, periodUnit: 'd' }), asNeededCodeableConcept: { text: 'pain' } },
+    { ...timing({ period: 4, periodMax: 6, periodUnit: 'h' }), maxDosePerPeriod: { numerator: { value: 4, unit: 'g' }, denominator: { value: 1, unit: 'day' } } },
+    timing({ dayOfWeek: ['mon'], when: ['EVE'], boundsPeriod: { end: '2020-01-31' } }),
+    { doseAndRate: [{ rateQuantity: { value: 2, unit: 'ml/h' } }] },
+  ].map(said), ['1–3 × a day, as needed: pain', '1 × in 4–6 hours, at most 4 g / 1 day', 'Monday, in the evening, until Jan 31, 2020', '2 ml/h']);
+  const until = (...ends) => isTaken({ status: 'active', dosageInstruction: ends.map((end) => timing({ boundsPeriod: { end } })) });
+  assert.deepEqual([until('2020-01-31'), until('2020-01-31', undefined)], [false, true]);
+});
+
+test('no result is hidden behind another one, or for want of a value', () => {
+  const result = (id, more) => ({ resourceType: 'Observation', id, code: coded('1', id), ...more });
+  const pressure = result('ward', { component: [{ valueQuantity: { value: 190 }, interpretation: [coded('H')] }] });
+  const record = new Record([card([result('lab', { valueString: 'clear' }), pressure, result('broken', { dataAbsentReason: { text: 'tube broke' } })])]);
+  assert.deepEqual(series(record).map(([first]) => first.id), ['ward', 'lab']);
+  assert.deepEqual(rest(record).map(([, [first]]) => detail(first.resource)), ['tube broke']);
+  assert.equal(said([{ numerator: { value: 1 }, denominator: { value: 128 } }, { low: { value: 3 }, high: { value: 5 } }, { high: { value: 2 } }]), '1:128; 3 – 5; ≤ 2');
+});
+
+test('an answer without its claim is shown, and a payment is counted once', () => {
+  const answer = (id, more) => ({ resourceType: 'ClaimResponse', id, payment: { amount: euros(80) }, ...more });
+  const record = new Record([card([], [
+    { resourceType: 'Claim', id: 'c' }, { resourceType: 'Claim', id: 'x', status: 'cancelled' },
+    answer('a', { request: { reference: 'Claim/c' } }), answer('void', { request: { reference: 'Claim/c' }, status: 'cancelled' }), answer('alone'),
+    { resourceType: 'PaymentNotice', id: 'p', response: { reference: 'ClaimResponse/a' }, amount: euros(80) },
+  ])]);
+  assert.deepEqual(bills(record).map((each) => [each.claim.id, paid(each), state(each)]), [['c', '€80.00', 'answered'], ['x', '', 'cancelled'], ['alone', '€80.00', 'answered']]);
+});
+
+test('a person has the name of today, and what a file has in its own way is shown as it is', () => {
+  assert.equal(called({ name: [{ use: 'maiden', family: 'Old' }, { given: 'Ida', family: 'New' }] }), 'Ida New');
+  assert.deepEqual([day('03.05.1973'), said({ value: '1,10', unit: 'mg/dl' })], ['03.05.1973', '1,10 mg/dl']);
+  assert.equal(detail({ resourceType: 'MedicationRequest', dosageInstruction: { text: 'at night' } }), 'at night');
 });

@@ -11,8 +11,11 @@ import static health.countersign.app.chart.Said.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +41,9 @@ public record CardText(Chart chart, Sheet sheet, boolean isWhole) {
         person();
         if (chart.reads("medical")) {
             Set<String> newer = chart.unconfirmed().stream().map(Entry::name).collect(Collectors.toSet());
-            Stream<Entry> known = chart.of("AllergyIntolerance").stream().filter(each -> !newer.contains(each.name()));
+            Stream<Entry> known = chart.of("AllergyIntolerance").stream()
+                    .filter(each -> !newer.contains(each.name()))
+                    .sorted(Comparator.comparing(each -> !each.isCurrent()));
             Stream<Entry> waiting =
                     chart.unconfirmed().stream().filter(each -> each.type().equals("AllergyIntolerance"));
             part("Allergies", Stream.concat(waiting, known).toList(), this::detail);
@@ -48,18 +53,15 @@ public record CardText(Chart chart, Sheet sheet, boolean isWhole) {
             Stream<Entry> latest = chart.of("Observation").stream().filter(each -> seen.add(each.test()));
             part(
                     "Latest results",
-                    latest.sorted(Comparator.comparing(each -> each.off().isEmpty()))
+                    latest.sorted(Comparator.comparing(
+                                    each -> Entry.off(each.resource()).isEmpty()))
                             .toList(),
                     this::detail);
         } else {
             sheet.heading("Medical entries are not shown to this organization.");
         }
         if (chart.reads("billing")) {
-            Map<String, List<Entry>> answers =
-                    chart.of("ExplanationOfBenefit", "ClaimResponse", "PaymentNotice").stream()
-                            .collect(Collectors.groupingBy(
-                                    each -> each.target(each.resource().has("claim") ? "claim" : "request")));
-            part("Claims", chart.of("Claim"), claim -> bill(claim, answers.getOrDefault(claim.name(), List.of())));
+            claims();
         } else {
             sheet.heading("Claims are not shown to this organization.");
         }
@@ -77,9 +79,9 @@ public record CardText(Chart chart, Sheet sheet, boolean isWhole) {
                 .sorted(Comparator.comparing(patient -> -patient.size()))
                 .toList();
         JsonNode patient = patients.isEmpty() ? MissingNode.getInstance() : patients.get(0);
-        sheet.heading(first(Said.person(patient.at("/name/0")), "No name"));
+        sheet.heading(first(Said.called(patient), "No name"));
         row("Born", day(text(patient, "birthDate")));
-        row("Died", day(text(patient, "deceasedDateTime")));
+        row("Died", patient.path("deceasedBoolean").asBoolean() ? "yes" : day(text(patient, "deceasedDateTime")));
         row("Gender", text(patient, "gender"));
         row("Phone and email", said(patient.path("telecom")));
         row("Address", said(patient.path("address")));
@@ -124,13 +126,30 @@ public record CardText(Chart chart, Sheet sheet, boolean isWhole) {
         return join(" · ", entry.detail(), entry.node().has("awaiting") ? chart.waits(entry.node()) : "");
     }
 
+    /** Each claim with what answers it; then answers and payments whose claim is not on the card. */
+    private void claims() {
+        Map<String, Entry> rows = new LinkedHashMap<>();
+        chart.of("Claim").forEach(claim -> rows.put(claim.name(), claim));
+        Map<String, List<Entry>> answers = new HashMap<>();
+        for (Entry each : chart.of("ExplanationOfBenefit", "ClaimResponse", "PaymentNotice")) {
+            Entry row =
+                    rows.getOrDefault(each.target(each.resource().has("claim") ? "claim" : "request", "Claim"), each);
+            rows.put(row.name(), row);
+            answers.computeIfAbsent(row.name(), name -> new ArrayList<>()).add(each);
+        }
+        part("Claims", List.copyOf(rows.values()), row -> bill(row, answers.getOrDefault(row.name(), List.of())));
+    }
+
     /** What was billed, what the insurer answered, and what was paid. */
     private String bill(Entry claim, List<Entry> answers) {
-        List<JsonNode> all = answers.stream().map(Entry::resource).toList();
+        List<JsonNode> all = answers.stream()
+                .map(Entry::resource)
+                .filter(answer -> !text(answer, "status").equals("cancelled"))
+                .toList();
         Function<Function<JsonNode, String>, String> said =
                 what -> join("; ", all.stream().map(what).distinct().toList());
-        String open = chart.reads("insurance") ? "not answered yet" : "";
-        String state = first(said.apply(answer -> Said.code(text(answer, "outcome"))), open);
+        String open = chart.reads("insurance") && all.isEmpty() ? "not answered yet" : "";
+        String state = first(claim.caveat(), said.apply(answer -> Said.code(text(answer, "outcome"))), open);
         return join(
                 " · ",
                 day(text(claim.resource(), "created")),

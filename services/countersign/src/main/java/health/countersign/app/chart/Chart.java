@@ -89,7 +89,7 @@ public final class Chart {
 
     /** The name of an entry; a medicine may be described by another one. */
     String title(Entry entry) {
-        String medicine = entry.target("medicationReference");
+        String medicine = entry.target("medicationReference", "Medication");
         List<Entry> medicines = entry.resource().has("medicationReference") ? of("Medication") : List.of();
         return medicines.stream()
                 .filter(each -> each.name().equals(medicine))

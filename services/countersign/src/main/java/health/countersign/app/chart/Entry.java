@@ -6,7 +6,6 @@ import static health.countersign.app.chart.Said.each;
 import static health.countersign.app.chart.Said.first;
 import static health.countersign.app.chart.Said.join;
 import static health.countersign.app.chart.Said.money;
-import static health.countersign.app.chart.Said.quantity;
 import static health.countersign.app.chart.Said.said;
 import static health.countersign.app.chart.Said.text;
 
@@ -33,7 +32,12 @@ record Entry(String card, JsonNode node) {
     /** What an entry is about, likewise. */
     private static final String WHAT =
             "/medicationCodeableConcept /vaccineCode /code /suppliedItem/itemCodeableConcept "
-                    + "/item/0/productOrService /medicationReference /type /type/0 /category/0";
+                    + "/ingredient/0/itemCodeableConcept /item/0/productOrService /medicationReference /type /type/0 /category/0";
+
+    /** States without which an entry would be misread. */
+    private static final List<String> TELLING = List.of(("on-hold stopped cancelled not-done not-taken draft intended "
+                    + "preliminary refuted unconfirmed provisional differential resolved inactive remission")
+            .split(" "));
 
     String type() {
         return text(node, "type");
@@ -41,16 +45,17 @@ record Entry(String card, JsonNode node) {
 
     /** What no other entry of the record has. */
     String name() {
-        return card + " " + text(node, "id");
+        return "%s %s/%s".formatted(card, type(), text(node, "id"));
     }
 
     JsonNode resource() {
         return node.path("resource");
     }
 
-    /** The name of the entry that a reference means, however it was signed: Type/id, urn:uuid:id, address. */
-    String target(String field) {
-        return card + " " + text(resource().path(field), "reference").replaceFirst(".*[/:]", "");
+    /** The name of the entry of a type that a reference means: as Type/id, urn:uuid:id, or an address. */
+    String target(String field, String type) {
+        String reference = text(resource().path(field), "reference").replaceFirst("/_history/.*", "");
+        return card + " " + reference.replace("urn:uuid:", type + "/").replaceFirst(".*/(.*/)", "$1");
     }
 
     private String code(String field) {
@@ -69,18 +74,35 @@ record Entry(String card, JsonNode node) {
         return List.of(text(resource(), "status"), code("verificationStatus")).contains("entered-in-error");
     }
 
-    /**
-     * Whether a medicine is taken today, or a problem is there today; one that does not say is. A period includes its
-     * last day.
-     */
+    /** Whether a medicine is taken today, or a problem or allergy is there today; one that does not say is. */
     boolean isCurrent() {
-        String until = text(resource().path("effectivePeriod"), "end");
-        String end = until.substring(0, Math.min(10, until.length()));
-        LocalDate today = LocalDate.ofInstant(WallClock.system().instant(), ZoneId.systemDefault());
+        JsonNode doses = resource().path(resource().has("dosage") ? "dosage" : "dosageInstruction");
         return List.of("", "active", "on-hold", "unknown").contains(text(resource(), "status"))
-                && !List.of("inactive", "remission", "resolved").contains(code("clinicalStatus"))
-                && !resource().has("abatementDateTime")
-                && (end.isEmpty() || end.compareTo(today.toString().substring(0, end.length())) >= 0);
+                && !code("clinicalStatus").matches("inactive|remission|resolved")
+                && !code("verificationStatus").equals("refuted")
+                && resource().propertyStream().noneMatch(field -> field.getKey().startsWith("abatement"))
+                && !isOver(resource().path("effectivePeriod"))
+                && (doses.isEmpty()
+                        || !Said.all(doses).allMatch(dose -> isOver(dose.at("/timing/repeat/boundsPeriod"))));
+    }
+
+    /** A period includes its last day, month or year. */
+    private static boolean isOver(JsonNode period) {
+        String end = text(period, "end").replaceFirst("T.*", "");
+        LocalDate today = LocalDate.ofInstant(WallClock.system().instant(), ZoneId.systemDefault());
+        return end.matches("\\d{4}(-\\d\\d){0,2}")
+                && end.compareTo(today.toString().substring(0, end.length())) < 0;
+    }
+
+    /** What turns the meaning of an entry, such as that something was not done. */
+    String caveat() {
+        Stream<String> states =
+                Stream.of(text(resource(), "status"), code("verificationStatus"), code("clinicalStatus"));
+        String forbidden = resource().path("doNotPerform").asBoolean() ? "NOT TO BE GIVEN OR DONE" : "";
+        return join(
+                ", ",
+                forbidden,
+                join(", ", states.filter(TELLING::contains).map(Said::code).toList()));
     }
 
     /** What kind of entry it is, in words. */
@@ -90,25 +112,29 @@ record Entry(String card, JsonNode node) {
 
     /** What a result is a result of. */
     String test() {
-        return first(code("code"), title());
+        return code("code").isEmpty() ? title() : resource().at("/code/coding/0/system") + code("code");
     }
 
     /** The name of the entry; the kind of entry if it says nothing better. */
     String title() {
-        Stream<String> names = SPACE.splitAsStream(WHAT).map(resource()::at).map(Said::name);
-        return first(Said.person(resource().at("/name/0")), first(names.toArray(String[]::new)), code("code"), kind());
+        JsonNode described = Said.all(resource().path("contained"))
+                .filter(each -> ("#" + text(each, "id"))
+                        .equals(resource().at("/medicationReference/reference").asText()))
+                .findFirst()
+                .orElse(resource());
+        Stream<String> names = SPACE.splitAsStream(WHAT).map(described::at).map(Said::name);
+        return first(Said.called(resource()), first(names.toArray(String[]::new)), code("code"), kind());
     }
 
     /** What stands beside the name. */
     String detail() {
         JsonNode resource = resource();
-        JsonNode range = resource.at("/referenceRange/0");
-        String usual = join(" – ", quantity(range.path("low")), quantity(range.path("high")));
         boolean lasts = type().equals("Condition") || type().startsWith("Medication");
         return join(
                 " · ",
-                off(),
-                value(resource),
+                caveat(),
+                off(resource),
+                first(value(resource), said(resource.path("dataAbsentReason"))),
                 said(resource.path("dosageInstruction")),
                 said(resource.path("dosage")),
                 join("; ", each(resource.path("reaction"), reaction -> said(reaction.path("manifestation")))),
@@ -117,11 +143,10 @@ record Entry(String card, JsonNode node) {
                         money(resource.path("total")),
                         money(resource.at("/payment/amount")),
                         money(resource.path("amount"))),
-                text(resource, "status").equals("on-hold") ? "paused" : "",
                 after(lasts ? "since " : "", day(when())),
                 after("until ", day(text(resource, "abatementDateTime"))),
                 text(resource.path("requester"), "display"),
-                after("usual ", first(text(range, "text"), usual)));
+                after("usual ", said(resource.at("/referenceRange/0"))));
     }
 
     /** What an Observation found, also one of several parts. */
@@ -134,15 +159,15 @@ record Entry(String card, JsonNode node) {
         return join(", ", found.isEmpty() ? parts : found);
     }
 
-    /** Whether a result is out of range: as the laboratory says, else by the range that it gave. */
-    String off() {
-        JsonNode range = resource().at("/referenceRange/0");
-        JsonNode found = resource().path("valueQuantity");
-        String sign = text(resource().at("/interpretation/0/coding/0"), "code");
-        if (sign.matches("HH?|HU") || (sign.isEmpty() && isMore(found, range.path("high")))) {
-            return "TOO HIGH";
-        }
-        return sign.matches("LL?|LU") || (sign.isEmpty() && isMore(range.path("low"), found)) ? "TOO LOW" : "";
+    /** Whether a result, or a part of it, is out of range: as the laboratory says, else by the range that it gave. */
+    static String off(JsonNode result) {
+        JsonNode found = result.path("valueQuantity");
+        String high = isMore(found, result.at("/referenceRange/0/high")) ? "H" : "";
+        String low = isMore(result.at("/referenceRange/0/low"), found) ? "L" : "";
+        String sign = first(result.at("/interpretation/0/coding/0/code").asText(), high, low);
+        return first(
+                Said.word("sign.", sign, ""),
+                first(each(result.path("component"), Entry::off).toArray(String[]::new)));
     }
 
     private static boolean isMore(JsonNode one, JsonNode other) {

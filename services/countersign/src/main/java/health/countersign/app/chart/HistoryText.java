@@ -67,8 +67,8 @@ public final class HistoryText {
                 : "NOT CONFIRMED: " + chart.waits(report);
         sheet.heading("%s (%s)".formatted(state, chart.signed(report)));
         for (JsonNode node : report.path("entries")) {
-            Entry entry = new Entry("", node);
-            sheet.row(entry.title(), entry.detail());
+            Entry entry = new Entry(text(report, "card"), node);
+            sheet.row(chart.title(entry), entry.detail());
         }
         closed(report);
         chart.findings(report.path("refusals")).forEach(sheet::remark);
@@ -86,11 +86,12 @@ public final class HistoryText {
         Map<String, List<String>> added = new TreeMap<>();
         for (JsonNode node : change.path("entries")) {
             Entry entry = new Entry(text(change, "card"), node);
-            JsonNode before = latest.put(entry.type() + entry.name(), entry.resource());
+            JsonNode before = latest.put(entry.name(), entry.resource());
             if (before == null) {
-                added.computeIfAbsent(entry.kind(), kind -> new ArrayList<>()).add(entry.title());
+                added.computeIfAbsent(entry.kind(), kind -> new ArrayList<>()).add(chart.title(entry));
             } else {
-                sheet.row(entry.title(), first(differences(before, entry.resource()), "nothing that is shown here"));
+                sheet.row(
+                        chart.title(entry), first(differences(before, entry.resource()), "nothing that is shown here"));
             }
         }
         added.forEach((kind, titles) -> sheet.row("New: " + kind, counted(titles)));

@@ -44,11 +44,7 @@ public final class PatientSearch {
             StringBuilder people = new StringBuilder("more than one person found: give one of these cards");
             found.forEach((card, patient) -> people.append("\n  %s  %s"
                     .formatted(
-                            card,
-                            join(
-                                    ", ",
-                                    Said.person(patient.at("/name/0")),
-                                    after("born ", day(text(patient, "birthDate")))))));
+                            card, join(", ", Said.called(patient), after("born ", day(text(patient, "birthDate")))))));
             throw new CommandFailure(Exit.NO, people.toString().replace('\u00a0', ' '));
         }
         return first;

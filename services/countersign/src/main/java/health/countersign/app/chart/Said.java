@@ -9,6 +9,7 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -44,8 +45,13 @@ final class Said {
         return object.path(field).asText("");
     }
 
+    /** What FHIR has as a list; files of other systems may have a single value there. */
+    static Stream<JsonNode> all(JsonNode list) {
+        return list.isArray() || list.isMissingNode() ? list.valueStream() : Stream.of(list);
+    }
+
     static List<String> each(JsonNode list, Function<JsonNode, String> say) {
-        return list.valueStream().map(say).toList();
+        return all(list).map(say).toList();
     }
 
     /** What is there, with something between. */
@@ -93,9 +99,8 @@ final class Said {
 
     /** With all digits that were written: a dose of 0.125 mg is not one of 0.13 mg. */
     static String quantity(JsonNode value) {
-        String number = value.path("value").isNumber()
-                ? value.path("value").decimalValue().toPlainString()
-                : "";
+        JsonNode written = value.path("value");
+        String number = written.isNumber() ? written.decimalValue().toPlainString() : written.asText("");
         String unit = first(text(value, "unit"), text(value, "code")).replaceAll("[{}]", "");
         return number.isEmpty() ? "" : join("\u00a0", text(value, "comparator"), number, unit);
     }
@@ -108,7 +113,18 @@ final class Said {
                 first(each(value.path("coding"), Said::name).toArray(String[]::new)));
     }
 
-    static String person(JsonNode name) {
+    /** What a Patient is called today. */
+    static String called(JsonNode patient) {
+        Comparator<JsonNode> today = Comparator.comparing(name ->
+                text(name, "use").matches("old|maiden") || name.path("period").has("end"));
+        return all(patient.path("name"))
+                .filter(JsonNode::isObject)
+                .min(today.thenComparing(name -> !text(name, "use").equals("official")))
+                .map(Said::person)
+                .orElse("");
+    }
+
+    private static String person(JsonNode name) {
         Function<String, String> all = field -> String.join(" ", each(name.path(field), JsonNode::asText));
         return first(
                 text(name, "text"),
@@ -121,26 +137,39 @@ final class Said {
         return first(text(value, "text"), join(", ", lines, city, text(value, "state"), text(value, "country")));
     }
 
+    private static String range(String low, String high) {
+        return low.isEmpty() || high.isEmpty() ? after("≥ ", low) + after("≤ ", high) : low + " – " + high;
+    }
+
     /** Such as "5 mg, 2 × a day". */
     private static String dose(JsonNode value) {
-        JsonNode amount = value.at("/doseAndRate/0");
-        String range = join(" – ", quantity(amount.at("/doseRange/low")), quantity(amount.at("/doseRange/high")));
-        String needed = value.path("asNeededBoolean").asBoolean() ? "as needed" : "";
-        return join(
-                " · ",
-                text(value, "text"),
-                join(", ", quantity(amount.path("doseQuantity")), range, often(value.path("timing")), needed));
+        JsonNode repeat = value.at("/timing/repeat");
+        Stream<String> amounts = Stream.of("doseQuantity", "doseRange", "rateQuantity", "rateRange", "rateRatio")
+                .map(field -> said(value.at("/doseAndRate/0/" + field)));
+        Stream<String> times = Stream.of("dayOfWeek", "when", "timeOfDay")
+                .flatMap(field -> all(repeat.path(field)))
+                .map(time -> word("when.", time.asText(), time.asText()));
+        String exact = join(
+                ", ",
+                join(", ", amounts.toList()),
+                often(value.path("timing")),
+                join(", ", times.toList()),
+                after("until ", day(repeat.at("/boundsPeriod/end").asText())),
+                value.path("asNeededBoolean").asBoolean() ? "as needed" : "",
+                after("as needed: ", said(value.path("asNeededCodeableConcept"))),
+                after("at most ", said(value.path("maxDosePerPeriod"))));
+        return join(" · ", text(value, "text"), exact);
     }
 
     private static String often(JsonNode timing) {
         JsonNode repeat = timing.path("repeat");
         String unit = word("every.", text(repeat, "periodUnit"), "");
-        String period = text(repeat, "period");
+        String period = join("–", text(repeat, "period"), text(repeat, "periodMax"));
         if (unit.isEmpty() || period.isEmpty()) {
             return said(timing.path("code"));
         }
         String every = period.equals("1") ? "a " + unit : "in %s %ss".formatted(period, unit);
-        return "%s × %s".formatted(first(text(repeat, "frequency"), "1"), every);
+        return join("–", first(text(repeat, "frequency"), "1"), text(repeat, "frequencyMax")) + " × " + every;
     }
 
     /** Any value of FHIR in words, by its shape. */
@@ -158,10 +187,18 @@ final class Said {
         if (value.has("line") || value.has("city")) {
             return address(value);
         }
-        if (value.has("timing") || value.has("doseAndRate")) {
+        if (Stream.of("timing", "doseAndRate", "asNeededBoolean", "asNeededCodeableConcept")
+                .anyMatch(value::has)) {
             return dose(value);
         }
-        if (value.path("value").isNumber()) {
+        if (value.has("numerator")) {
+            String between = value.path("denominator").has("unit") ? " / " : ":";
+            return join(between, quantity(value.path("numerator")), quantity(value.path("denominator")));
+        }
+        if (value.has("low") || value.has("high")) {
+            return first(text(value, "text"), range(quantity(value.path("low")), quantity(value.path("high"))));
+        }
+        if (value.path("value").isNumber() || value.has("unit")) {
             return value.has("currency") ? money(value) : quantity(value);
         }
         if (value.has("start") || value.has("end")) {

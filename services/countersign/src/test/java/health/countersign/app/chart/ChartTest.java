@@ -89,6 +89,48 @@ class ChartTest {
     }
 
     @Test
+    void whatOtherSystemsWriteIsNotReadAsItsOpposite() {
+        String medical = String.join(
+                ",",
+                entry("AllergyIntolerance", "1", """
+                    {"code": {"text": "Latex"}, "verificationStatus": {"coding": [{"code": "refuted"}]}}"""),
+                entry("MedicationRequest", "1", """
+                    {"doNotPerform": true, "medicationReference": {"reference": "#med"},
+                     "contained": [{"id": "med", "code": {"text": "Warfarin"}}]}"""),
+                entry("MedicationRequest", "2", """
+                    {"medicationReference": {"reference": "Medication/1/_history/3"}, "dosageInstruction": [{
+                     "asNeededCodeableConcept": {"text": "pain"}, "timing": {"repeat": {"frequency": 1,
+                     "frequencyMax": 3, "period": 1, "periodUnit": "d", "when": ["PC"]}}}]}"""),
+                entry("MedicationRequest", "3", """
+                    {"medicationCodeableConcept": {"text": "Amoxicillin"},
+                     "dosageInstruction": [{"timing": {"repeat": {"boundsPeriod": {"end": "2020-01-31"}}}}]}"""),
+                entry("Medication", "1", "{\"code\": {\"text\": \"Ibuprofen\"}}"),
+                entry("Observation", "1", """
+                    {"code": {"text": "Titer", "coding": [{"system": "urn:a", "code": "1"}]},
+                     "valueRatio": {"numerator": {"value": 1}, "denominator": {"value": 128}}}"""),
+                entry("Observation", "2", """
+                    {"code": {"text": "Creatinine", "coding": [{"system": "urn:b", "code": "1"}]},
+                     "valueQuantity": {"value": "1,10", "unit": "mg/dl"}}"""));
+        card("a", "", "\"entries\": [%s], \"unconfirmed\": []".formatted(medical), "");
+
+        assertThat(shown(false))
+                .contains("Latex ruled out", "Warfarin NOT TO BE GIVEN", "Earlier medicines: 1")
+                .contains("Ibuprofen 1–3 × a day, after meals, as needed: pain")
+                .contains("Titer 1:128", "Creatinine 1,10 mg/dl")
+                .doesNotContain("Amoxicillin");
+    }
+
+    @Test
+    void anAnswerIsShownAlsoWhereItsClaimIsNotOnTheCard() {
+        String billing = String.join(
+                ",", entry("Claim", "1", "{\"status\": \"cancelled\"}"), entry("ExplanationOfBenefit", "1", """
+                    {"claim": {"reference": "Claim/2"}, "payment": {"amount": {"value": 80, "currency": "EUR"}}}"""));
+        card("a", "", "\"entries\": [], \"unconfirmed\": []", billing);
+
+        assertThat(shown(false)).contains("Claim cancelled", "Insurer's answer paid 80.00 EUR");
+    }
+
+    @Test
     void aClinicianReadsWhoItIsWhatSheTakesAndWhatWaits() {
         String digoxin = RAMIPRIL.formatted("0.125").replace("Ramipril", "Digoxin");
         card(
@@ -123,10 +165,10 @@ class ChartTest {
                         " Digoxin 0.125 mg, 2 × a day",
                         " Earlier medicines: 1 (--all)",
                         " Asthma since May 2020",
-                        " Potassium TOO HIGH · 5.9 mmol/l · Mar 9, 2026 · usual 5",
+                        " Potassium TOO HIGH · 5.9 mmol/l · Mar 9, 2026 · usual ≤ 5",
                         "Claims: none recorded",
                         "Waits for others, by Clinic, Mar 1, 2026");
-        assertThat(shown(true)).contains(" Ramipril 5 mg, 2 × a day");
+        assertThat(shown(true)).contains(" Ramipril stopped · 5 mg, 2 × a day");
     }
 
     @Test
