@@ -7,6 +7,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
+import health.countersign.app.CountersignMain;
 import health.countersign.app.client.Api;
 import health.countersign.app.console.Exit;
 import health.countersign.app.consortium.ConsortiumFiles;
@@ -16,9 +17,7 @@ import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.app.laptop.LaptopSettings;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.keys.Agreement;
-import health.countersign.platform.auth.LocalIssuer;
 import health.countersign.platform.http.Chromium;
-import health.countersign.platform.operations.WallClock;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -145,9 +144,18 @@ class RecordQuestionsIT {
         assertThat(page.locator(".person")).containsText("1 attempt on the ledger broke the rules");
     }
 
-    private static String token(String patient) throws IOException {
-        return LocalIssuer.at(laptop.files().issuerKey(), "countersign-laptop", WallClock.system())
-                .issueToPatient(HOSPITAL.value(), HOSPITAL, patient);
+    private static String token(String patient) {
+        StringWriter token = new StringWriter();
+        CountersignMain.commandLine()
+                .setOut(new PrintWriter(token))
+                .execute(
+                        "token",
+                        HOSPITAL.value(),
+                        "--patient",
+                        patient,
+                        "--dir",
+                        laptop.files().directory().toString());
+        return token.toString().strip();
     }
 
     private void look(OrganizationId organization, String patient) {

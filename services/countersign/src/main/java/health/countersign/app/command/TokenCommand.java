@@ -61,16 +61,17 @@ public final class TokenCommand implements Callable<Integer> {
             description = "Scope of the token. May be repeated. Default: all scopes.")
     private Set<String> scopes = new TreeSet<>(Scopes.ALL);
 
+    @Option(names = "--patient", paramLabel = "ID", description = "Let this Patient read her own record, and no more.")
+    private String patient;
+
     @Override
     public Integer call() {
         LocalTokens issuer = LocalTokens.of(directory.files());
         OrganizationId id = directory.member("ORGANIZATION", organization);
         ArgumentCheck.requireOneOf("--scope", scopes, new TreeSet<>(Scopes.ALL));
-        Console.of(spec)
-                .line(
-                        service == null
-                                ? issuer.token(id, subject, scopes)
-                                : issuer.tokenAt(directory.member("--at", service), id, subject, scopes));
+        OrganizationId at = service == null ? id : directory.member("--at", service);
+        String token = service == null ? issuer.token(id, subject, scopes) : issuer.tokenAt(at, id, subject, scopes);
+        Console.of(spec).line(patient == null ? token : issuer.ofPatient(at, patient));
         return Exit.OK;
     }
 }

@@ -63,6 +63,11 @@ public final class LocalTokens {
         return issuer.issue(Set.of(audiences().notification()), organization, subject, scopes);
     }
 
+    /** The same for somebody who reads her own record at an organization; named by the id of her Patient. */
+    public String ofPatient(OrganizationId organization, String patient) {
+        return issuer.issueToPatient(audiences().service(organization), organization, patient);
+    }
+
     private Audiences audiences() {
         try {
             return Files.exists(files.addresses())
