@@ -23,7 +23,8 @@ public record Organization(OrganizationId id, String name, Set<Role> roles, Keys
             }
         }
 
-        Map<String, Object> tree() {
+        /** The keys as they stand in the document. */
+        public Map<String, Object> tree() {
             return Trees.object(
                     "approval", approval.base64(),
                     "seal", seal.base64(),

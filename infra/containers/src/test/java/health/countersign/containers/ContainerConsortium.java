@@ -5,7 +5,6 @@ import health.countersign.app.consortium.Backbone;
 import health.countersign.app.consortium.Backbone.LedgerAddress;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.ConsortiumFolder;
-import health.countersign.app.consortium.Founding;
 import health.countersign.app.consortium.LaneOpening;
 import health.countersign.app.consortium.OrganizationFolder;
 import health.countersign.app.consortium.PostgresBackbone;
@@ -15,6 +14,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.member.keys.Agreement;
+import health.countersign.member.keys.ConsortiumFounding;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
@@ -91,7 +91,7 @@ final class ContainerConsortium implements AutoCloseable {
         BigchainDbLedger client = new BigchainDbLedger(vertx, BigchainDbSettings.of(ledger.node()));
         try {
             new LaneOpening(vertx, client)
-                    .open(Founding.genesis(files.genesis()))
+                    .open(ConsortiumFounding.readGenesis(files.genesis()))
                     .await(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } finally {
             client.close();

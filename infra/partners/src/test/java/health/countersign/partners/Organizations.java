@@ -6,7 +6,6 @@ import health.countersign.app.consortium.Backbone;
 import health.countersign.app.consortium.Backbone.LedgerAddress;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.ConsortiumFolder;
-import health.countersign.app.consortium.Founding;
 import health.countersign.app.consortium.LaneOpening;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.OrganizationFolder;
@@ -25,6 +24,7 @@ import health.countersign.medical.MedicalRules;
 import health.countersign.member.MemberSettings;
 import health.countersign.member.MemberVerticle;
 import health.countersign.member.keys.Agreement;
+import health.countersign.member.keys.ConsortiumFounding;
 import health.countersign.member.review.RuleBook;
 import health.countersign.platform.Program;
 import health.countersign.platform.settings.Settings;
@@ -80,7 +80,7 @@ final class Organizations implements AutoCloseable {
         broker = EmbeddedBroker.start(BrokerSettings.in(files.kafka()).withPort(ports.get(0)));
         LedgerSettings node = new LedgerSettings(files.ledger(), ports.get(1), ports.get(2));
         ledger = EmbeddedLedgerNode.start(vertx, node, Ed25519.preferred()).await();
-        LaneOpening.open(backbone.ledger(), Founding.genesis(files.genesis()), PATIENCE);
+        LaneOpening.open(backbone.ledger(), ConsortiumFounding.readGenesis(files.genesis()), PATIENCE);
 
         folder.organizations()
                 .forEach(each -> folders.put(each.organization().id().value(), each));

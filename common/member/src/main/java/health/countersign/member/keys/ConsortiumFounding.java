@@ -3,9 +3,11 @@ package health.countersign.member.keys;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.LedgerChain;
+import health.countersign.domain.MalformedException;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.json.JsonLimits;
+import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
@@ -25,6 +27,8 @@ import java.util.TreeMap;
  * annex that names them. Organizations that do not trust each other sign the same {@link ConsortiumDraft}, each at home.
  */
 public final class ConsortiumFounding {
+    private static final JsonLimits GENESIS = JsonLimits.ofBytes(16_000_000);
+
     private final Path directory;
     private final Ed25519 ed25519;
 
@@ -79,10 +83,24 @@ public final class ConsortiumFounding {
                 .genesis();
     }
 
+    /**
+     * The lanes' first transactions in a file, by lane.
+     *
+     * @throws IOException if there is no such file, or it is damaged
+     */
+    public static List<Transaction> readGenesis(Path file) throws IOException {
+        try {
+            List<?> trees = (List<?>) StrictJson.read(Files.readAllBytes(file), GENESIS);
+            return trees.stream().map(tree -> Transaction.of((Object) tree)).toList();
+        } catch (MalformedException | MalformedJsonException | ClassCastException damaged) {
+            throw new IOException("the lanes' first transactions in " + file + " are damaged", damaged);
+        }
+    }
+
     /** Writes {@code genesis.json} whole or not at all. */
     public void writeGenesis(List<Transaction> genesis) throws IOException {
         List<Object> trees = genesis.stream()
-                .map(each -> StrictJson.read(each.bytes(), JsonLimits.ofBytes(each.bytes().length)))
+                .map(each -> StrictJson.read(each.bytes(), GENESIS))
                 .toList();
         Path draft = Files.write(directory.resolve("genesis.json.new"), CanonicalJson.bytes(trees));
         Files.move(

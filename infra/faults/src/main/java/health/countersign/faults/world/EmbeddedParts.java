@@ -5,7 +5,6 @@ import health.countersign.app.consortium.Backbone;
 import health.countersign.app.consortium.Backbone.LedgerAddress;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.ConsortiumFolder;
-import health.countersign.app.consortium.Founding;
 import health.countersign.app.consortium.LaneOpening;
 import health.countersign.app.consortium.OrganizationFolder;
 import health.countersign.app.consortium.ProgramPorts;
@@ -15,6 +14,7 @@ import health.countersign.faults.proxy.LedgerProxy;
 import health.countersign.faults.proxy.TcpProxy;
 import health.countersign.lab.run.AnyProgram;
 import health.countersign.member.keys.Agreement;
+import health.countersign.member.keys.ConsortiumFounding;
 import health.countersign.processes.FreePorts;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -95,7 +95,7 @@ final class EmbeddedParts implements SharedParts {
         ledgerApi = LedgerProxy.start(vertx, ports.get(4), ledgerPort()).await();
         ledgerStream = TcpProxy.start(vertx, ports.get(5), ledgerStreamPort()).await();
         processes.start(folder, programPorts);
-        LaneOpening.open(direct.ledger(), Founding.genesis(files.genesis()), PATIENCE);
+        LaneOpening.open(direct.ledger(), ConsortiumFounding.readGenesis(files.genesis()), PATIENCE);
     }
 
     private static Backbone backbone(int kafka, int api, int stream) {

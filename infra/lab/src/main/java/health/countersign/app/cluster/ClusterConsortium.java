@@ -3,7 +3,6 @@ package health.countersign.app.cluster;
 import health.countersign.app.consortium.Backbone;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.ConsortiumFolder;
-import health.countersign.app.consortium.Founding;
 import health.countersign.app.consortium.LaneOpening;
 import health.countersign.app.consortium.OrganizationFolder;
 import health.countersign.app.consortium.ProgramPorts;
@@ -11,6 +10,7 @@ import health.countersign.domain.LedgerChain;
 import health.countersign.kafka.KafkaCluster;
 import health.countersign.ledger.tendermint.TendermintNode;
 import health.countersign.member.keys.Agreement;
+import health.countersign.member.keys.ConsortiumFounding;
 import health.countersign.platform.access.AccessPlan;
 import health.countersign.platform.access.AccessRights;
 import health.countersign.platform.access.Principal;
@@ -71,7 +71,7 @@ public final class ClusterConsortium {
         } finally {
             vertx.close().await();
         }
-        LaneOpening.open(consortium.backbone().ledger(), Founding.genesis(files.genesis()), PATIENCE);
+        LaneOpening.open(consortium.backbone().ledger(), ConsortiumFounding.readGenesis(files.genesis()), PATIENCE);
         progress.accept("lanes");
         return consortium;
     }

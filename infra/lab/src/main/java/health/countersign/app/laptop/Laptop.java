@@ -5,7 +5,6 @@ import health.countersign.app.consortium.Addresses;
 import health.countersign.app.consortium.Backbone;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.ConsortiumFolder;
-import health.countersign.app.consortium.Founding;
 import health.countersign.app.consortium.LaneOpening;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.OrganizationFolder;
@@ -21,6 +20,7 @@ import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.keys.Agreement;
+import health.countersign.member.keys.ConsortiumFounding;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topics;
 import io.vertx.core.Vertx;
@@ -136,7 +136,7 @@ public final class Laptop implements AutoCloseable {
         BigchainDbLedger ledger = new BigchainDbLedger(vertx, BigchainDbSettings.of(address));
         try {
             return new LaneOpening(vertx, ledger)
-                    .open(Founding.genesis(files.genesis()))
+                    .open(ConsortiumFounding.readGenesis(files.genesis()))
                     .await();
         } finally {
             ledger.close();

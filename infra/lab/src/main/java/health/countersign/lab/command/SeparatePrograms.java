@@ -10,13 +10,13 @@ import health.countersign.app.console.Console;
 import health.countersign.app.consortium.Backbone;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.ConsortiumFolder;
-import health.countersign.app.consortium.Founding;
 import health.countersign.app.consortium.LaneOpening;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.embedded.DirectoryLock;
 import health.countersign.member.keys.Agreement;
+import health.countersign.member.keys.ConsortiumFounding;
 import health.countersign.processes.OwnProcess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ final class SeparatePrograms implements AutoCloseable {
         Backbone backbone = ports.backbone();
         folder.write(backbone, programPorts);
         shared.start(folder, programPorts);
-        LaneOpening.open(backbone.ledger(), Founding.genesis(files.genesis()), PATIENCE);
+        LaneOpening.open(backbone.ledger(), ConsortiumFounding.readGenesis(files.genesis()), PATIENCE);
         console.note("started broker and ledger");
         start(folder, programPorts);
     }

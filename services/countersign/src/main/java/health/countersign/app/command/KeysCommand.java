@@ -8,11 +8,8 @@ import health.countersign.domain.Organization;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.keys.KeyDirectory;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -71,12 +68,7 @@ public final class KeysCommand extends CommandGroup {
             } catch (IOException unwritable) {
                 throw CommandFailure.unreachable("the keys cannot be written: " + unwritable.getMessage(), unwritable);
             }
-            Map<String, Object> open = new TreeMap<>();
-            open.put("approval", keys.approval().base64());
-            open.put("seal", keys.seal().base64());
-            open.put("recovery", keys.recovery().base64());
-            open.put("wrapping", keys.wrapping().base64());
-            Console.of(spec).line(new String(CanonicalJson.bytes(open), StandardCharsets.UTF_8));
+            Console.of(spec).line(CanonicalJson.text(keys.tree()));
             return Exit.OK;
         }
     }

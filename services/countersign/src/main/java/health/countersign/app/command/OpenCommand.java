@@ -5,9 +5,9 @@ import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
 import health.countersign.app.console.ShellLine;
 import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.consortium.Founding;
 import health.countersign.app.consortium.LaneOpening;
 import health.countersign.ledger.Transaction;
+import health.countersign.member.keys.ConsortiumFounding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,7 +61,7 @@ final class OpenCommand implements Callable<Integer> {
     private List<Transaction> genesis() {
         Path file = directory.endsWith("genesis.json") ? directory : new ConsortiumFiles(directory).genesis();
         try {
-            return Founding.genesis(file);
+            return ConsortiumFounding.readGenesis(file);
         } catch (IOException missing) {
             throw CommandFailure.unreachable(
                     "there is no consortium in %s; create one first: %s"

@@ -1,6 +1,5 @@
 package health.countersign.app.command;
 
-import health.countersign.app.client.Accepted;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -114,13 +113,11 @@ public final class SubmitCommand implements Callable<Integer> {
         Change change = body(records);
         String key = UUID.randomUUID().toString();
         String path = card == null ? "/v1/cards" : "/v1/cards/%s/changes".formatted(card);
-        Accepted accepted = Accepted.of(caller.ask(api -> api.post(path, change.json(), Optional.of(key))));
-        console.line("change " + accepted.change());
-        console.line("card   " + accepted.card());
-        if (noWait) {
-            return Exit.OK;
-        }
-        return tell(console, outcome(accepted.change()));
+        JsonObject accepted = caller.ask(api -> api.post(path, change.json(), Optional.of(key)))
+                .json();
+        console.line("change " + accepted.getString("change"));
+        console.line("card   " + accepted.getString("card"));
+        return noWait ? Exit.OK : tell(console, outcome(accepted.getString("change")));
     }
 
     /** Reads the files. A file that does not exist may be the id of a card in the wrong place. */

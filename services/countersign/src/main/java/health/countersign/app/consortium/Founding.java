@@ -4,14 +4,9 @@ import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.ShellLine;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.LedgerChain;
-import health.countersign.domain.MalformedException;
 import health.countersign.domain.UnsatisfiablePolicyException;
-import health.countersign.json.JsonLimits;
-import health.countersign.json.MalformedJsonException;
-import health.countersign.json.StrictJson;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
-import health.countersign.ledger.Transaction;
 import health.countersign.member.founding.Home;
 import health.countersign.member.keys.Agreement;
 import health.countersign.member.keys.ConsortiumFounding;
@@ -25,8 +20,6 @@ import java.util.stream.Stream;
 
 /** Founds the consortium of a directory once; later starts find it there. */
 public final class Founding {
-    private static final JsonLimits LIMITS = JsonLimits.ofBytes(16_000_000);
-
     private final ConsortiumFiles files;
     private final Ed25519 ed25519;
     private final ConsortiumFounding founding;
@@ -122,20 +115,6 @@ public final class Founding {
         if (!missing.isEmpty()) {
             throw CommandFailure.usage("the consortium in %s is there, but not all of its keys: put back %s"
                     .formatted(files.directory(), String.join(", ", missing)));
-        }
-    }
-
-    /**
-     * The lanes' first transactions, by lane.
-     *
-     * @throws IOException if there is no such file, or it is damaged
-     */
-    public static List<Transaction> genesis(Path file) throws IOException {
-        try {
-            List<?> trees = (List<?>) StrictJson.read(Files.readAllBytes(file), LIMITS);
-            return trees.stream().map(tree -> Transaction.of((Object) tree)).toList();
-        } catch (MalformedException | MalformedJsonException | ClassCastException damaged) {
-            throw new IOException("the lanes' first transactions in " + file + " are damaged", damaged);
         }
     }
 

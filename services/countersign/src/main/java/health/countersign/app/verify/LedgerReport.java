@@ -1,6 +1,5 @@
 package health.countersign.app.verify;
 
-import health.countersign.domain.Fields;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,39 +52,5 @@ public record LedgerReport(List<LaneReport> lanes, List<String> foreign) {
         tree.put("lanes", lanes.stream().<Object>map(LaneReport::tree).toList());
         tree.put("foreign", List.<Object>copyOf(foreign));
         return tree;
-    }
-
-    /** Reads what {@link #tree} wrote. */
-    public static LedgerReport of(Object tree) {
-        Fields fields = Fields.of(tree);
-        fields.bool("stands");
-        LedgerReport report =
-                new LedgerReport(fields.list("lanes", LedgerReport::lane), fields.list("foreign", String.class::cast));
-        fields.end();
-        return report;
-    }
-
-    private static LaneReport lane(Object tree) {
-        Fields fields = Fields.of(tree);
-        fields.bool("stands");
-        LaneReport lane = new LaneReport(
-                fields.index("lane", Integer.MAX_VALUE),
-                fields.integer("transactions"),
-                fields.integer("changes"),
-                fields.list("flaws", LedgerReport::flaw));
-        fields.end();
-        return lane;
-    }
-
-    private static LaneReport.Flaw flaw(Object tree) {
-        Fields fields = Fields.of(tree);
-        LaneReport.Flaw flaw = new LaneReport.Flaw(
-                fields.string("transaction"),
-                fields.integer("seq"),
-                fields.optional("change", text -> text),
-                fields.string("code"),
-                fields.string("sentence"));
-        fields.end();
-        return flaw;
     }
 }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.CountersignMain;
 import health.countersign.app.console.Exit;
-import health.countersign.app.consortium.Founding;
 import health.countersign.domain.Consortium;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.Transaction;
+import health.countersign.member.keys.ConsortiumFounding;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -70,7 +70,7 @@ class FoundingApartTest {
         Consortium founded = consortium("ward");
         assertThat(List.of(consortium("desk"), consortium("lab"))).containsOnly(founded);
         assertThat(founded.document().sealPolicy().text()).isEqualTo("2 of (desk, lab, ward)");
-        assertThat(Founding.genesis(root.resolve("lab/genesis.json")))
+        assertThat(ConsortiumFounding.readGenesis(root.resolve("lab/genesis.json")))
                 .extracting(Transaction::id)
                 .isEqualTo(founded.lanes());
     }
