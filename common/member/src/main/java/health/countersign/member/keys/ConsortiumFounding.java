@@ -24,7 +24,7 @@ import java.util.TreeMap;
 
 /**
  * Founds a consortium in one place: makes every founder's keys, the document, the lanes' first transactions and the
- * annex that names them. Organizations that do not trust each other sign the same {@link ConsortiumDraft}, each at home.
+ * annex that names them. Founders who keep their keys sign the same {@link ConsortiumDraft}, each at home.
  */
 public final class ConsortiumFounding {
     private static final JsonLimits GENESIS = JsonLimits.ofBytes(16_000_000);

@@ -30,9 +30,9 @@ record Entry(String card, JsonNode node) {
             + "performedDateTime performedPeriod period started recordedDate created date issued dateTime";
 
     /** What an entry is about, likewise. */
-    private static final String WHAT =
-            "/medicationCodeableConcept /vaccineCode /code /suppliedItem/itemCodeableConcept "
-                    + "/ingredient/0/itemCodeableConcept /item/0/productOrService /medicationReference /type /type/0 /category/0";
+    private static final String WHAT = "/medicationCodeableConcept /vaccineCode /code /item/0/productOrService "
+            + "/suppliedItem/itemCodeableConcept /ingredient/0/itemCodeableConcept /medicationReference /type /type/0 "
+            + "/category/0";
 
     /** States without which an entry would be misread. */
     private static final List<String> TELLING = List.of(("on-hold stopped cancelled not-done not-taken draft intended "
