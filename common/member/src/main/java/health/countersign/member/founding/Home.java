@@ -49,7 +49,11 @@ public final class Home {
         if (Files.exists(layout.file())) {
             throw new FoundingException(directory + " has a consortium already: choose another directory");
         }
-        if (before.isPresent() ? !before.get().id().equals(founder.id()) : hasKeys()) {
+        if (founder.name().isBlank()) {
+            throw new FoundingException("the name of the organization is empty");
+        }
+        requireMemberFile();
+        if (before.filter(other -> !other.id().equals(founder.id())).isPresent()) {
             throw new FoundingException(
                     directory + " has other keys already: each organization needs a directory of its own");
         }
@@ -67,6 +71,14 @@ public final class Home {
 
     private boolean hasKeys() {
         return Files.exists(directory.resolve("organizations"));
+    }
+
+    /** It may have been moved, not copied, to the other founders. */
+    private void requireMemberFile() throws IOException {
+        if (hasKeys() && own().isEmpty()) {
+            throw new FoundingException(
+                    "%s has keys, but not their member file: put ID%s back there".formatted(directory, MEMBER));
+        }
     }
 
     private Organization.Keys generate(KeyDirectory keys, Path offline) throws IOException {
@@ -144,6 +156,7 @@ public final class Home {
                 && !ConsortiumFile.read(layout.file(), ed25519).equals(founded.consortium())) {
             throw new FoundingException(directory + " has another consortium already: choose another directory");
         }
+        requireMemberFile();
         Files.createDirectories(directory);
         file.write(founding(), ed25519);
         layout.writeGenesis(founded.genesis());
@@ -152,7 +165,8 @@ public final class Home {
     }
 
     private MemberFile self() throws IOException {
+        requireMemberFile();
         return own().orElseThrow(() -> new FoundingException(
-                "%s has no organization's keys and member file: 'consortium prepare' makes them".formatted(directory)));
+                "%s has no organization's keys: 'consortium prepare' makes them".formatted(directory)));
     }
 }

@@ -64,7 +64,7 @@ final class OpenCommand implements Callable<Integer> {
             return ConsortiumFounding.readGenesis(file);
         } catch (IOException missing) {
             throw CommandFailure.unreachable(
-                    "there is no consortium in %s; create one first: %s"
+                    "there is no consortium in %s; finish its founding or, for a trial, create one first: %s"
                             .formatted(directory, ShellLine.of("consortium", "init", directory)),
                     missing);
         }

@@ -219,6 +219,34 @@ class FoundingApartTest {
     }
 
     @Test
+    void anEmptyNameLeavesNoKeysThatWouldBeInTheWay() {
+        run(
+                        "prepare",
+                        root.resolve("new"),
+                        "--id",
+                        "new",
+                        "--name",
+                        " ",
+                        "--role",
+                        "medical",
+                        "--url",
+                        "https://new.example")
+                .refused("the name of the organization is empty");
+
+        prepare("new", "new", "medical").ok();
+    }
+
+    @Test
+    void whoeverMovedTheMemberFileAwayIsToldToPutItBack() throws IOException {
+        Path signed = signedInTurn();
+        Files.delete(member("ward"));
+
+        prepare("ward", "ward", "medical").refused("put ID.member.json back");
+        sign("ward", signed).refused("put ID.member.json back");
+        run("finish", root.resolve("ward"), signed).refused("put ID.member.json back");
+    }
+
+    @Test
     void noCommandPutsASecondOrganizationOrConsortiumIntoADirectory() {
         Path signed = signedInTurn();
         run("init", root.resolve("trial")).ok();
