@@ -35,6 +35,11 @@
     <module name="RecordComponentNumber">
       <property name="max" value="12"/>
     </module>
+    <!-- A header has one component for each field that is signed. -->
+    <module name="SuppressionXpathSingleFilter">
+      <property name="checks" value="RecordComponentNumber"/>
+      <property name="query" value="//RECORD_DEF[./IDENT[@text='Header']]/descendant-or-self::*"/>
+    </module>
     <module name="NestedIfDepth">
       <property name="max" value="2"/>
     </module>

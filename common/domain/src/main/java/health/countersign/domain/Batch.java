@@ -3,6 +3,7 @@ package health.countersign.domain;
 import health.countersign.domain.Answer.Refusal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The next transaction of a lane without signatures: decided changes with all answers to them, in an order in which
@@ -13,6 +14,8 @@ import java.util.Map;
  * @param parent id of the ledger transaction whose output this one spends, 64 lower-case hex digits
  * @param attempt counts drafts for the same position, from 1
  * @param late refusals that came after the change they refuse was already in an earlier batch
+ * @param numbers one for each change where {@link Form#NUMBERS} is in force, else none
+ * @param amendment what holds from the next transaction on; a batch that has one begins an epoch, and has nothing else
  */
 public record Batch(
         ConsortiumVersion consortium,
@@ -21,7 +24,15 @@ public record Batch(
         String parent,
         int attempt,
         List<EndorsedChange> changes,
-        List<Refusal> late) {
+        List<Refusal> late,
+        List<CardNumber> numbers,
+        Optional<Amendment> amendment) {
+    /** The highest {@code v} of a batch that this program reads. */
+    public static final long FORMAT = 2;
+
+    private static final String AMENDMENT = "amendment";
+    private static final String NUMBERS = "numbers";
+
     /** A batch holds at most this many changes. */
     public static final int MAX_CHANGES = 500;
 
@@ -31,17 +42,58 @@ public record Batch(
     public Batch {
         changes = List.copyOf(changes);
         late = List.copyOf(late);
+        numbers = List.copyOf(numbers);
+        if (!numbers.isEmpty() && numbers.size() != changes.size()) {
+            throw new IllegalArgumentException("a batch has a number for each change, or none");
+        }
         Hex.require(parent, 32, "a parent");
         if (lane < 0 || seq < 1 || attempt < 1) {
             throw new IllegalArgumentException("lanes count from 0, batches and attempts from 1");
         }
     }
 
+    /** A batch of changes without numbers. */
+    public Batch(
+            ConsortiumVersion consortium,
+            int lane,
+            long seq,
+            String parent,
+            int attempt,
+            List<EndorsedChange> changes,
+            List<Refusal> late) {
+        this(consortium, lane, seq, parent, attempt, changes, late, List.of(), Optional.empty());
+    }
+
+    /** The next batch of a lane, with which it leaves this version for that of the amendment. */
+    public static Batch epoch(ConsortiumVersion before, LaneState lane, int attempt, Amendment amendment) {
+        return new Batch(
+                before,
+                lane.lane(),
+                lane.seq() + 1,
+                lane.head(),
+                attempt,
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(amendment));
+    }
+
+    /** The amendment in a transaction's metadata; nothing for a batch of changes, and for what is no batch. */
+    public static Optional<Amendment> amendmentIn(Map<String, Object> metadata) {
+        try {
+            return metadata != null && metadata.containsKey(AMENDMENT)
+                    ? of(metadata).amendment()
+                    : Optional.empty();
+        } catch (MalformedException | IllegalArgumentException noBatch) {
+            return Optional.empty();
+        }
+    }
+
     /** The batch as it stands in a transaction's metadata. */
     public Map<String, Object> tree() {
-        return Trees.object(
+        Map<String, Object> tree = Trees.object(
                 "v",
-                1L,
+                amendment.isPresent() || !numbers.isEmpty() ? FORMAT : 1L,
                 "consortium",
                 consortium.tree(),
                 "lane",
@@ -56,12 +108,22 @@ public record Batch(
                 Trees.list(changes, EndorsedChange::tree),
                 "refused",
                 Trees.list(late, Refusal::lateTuple));
+        if (!numbers.isEmpty()) {
+            tree.put(NUMBERS, Trees.list(numbers, CardNumber::tree));
+        }
+        amendment.ifPresent(next -> tree.put(AMENDMENT, next.tree()));
+        return tree;
     }
 
     /** Reads a batch strictly. */
     public static Batch of(Object tree) {
         Fields fields = Fields.of(tree);
-        fields.constant("v", 1L);
+        boolean epoch = fields.has(AMENDMENT);
+        List<CardNumber> numbers = fields.has(NUMBERS) ? fields.list(NUMBERS, CardNumber::of) : List.of();
+        if (fields.has(NUMBERS) && numbers.isEmpty()) {
+            throw fields.malformed(NUMBERS, "'numbers' is empty");
+        }
+        fields.constant("v", epoch || fields.has(NUMBERS) ? FORMAT : 1L);
         Batch batch = new Batch(
                 fields.object("consortium", ConsortiumVersion::of),
                 fields.index("lane", Integer.MAX_VALUE),
@@ -69,7 +131,9 @@ public record Batch(
                 fields.string("parent"),
                 fields.index("attempt", Integer.MAX_VALUE),
                 fields.list("changes", EndorsedChange::of),
-                fields.list("refused", Refusal::ofLate));
+                fields.list("refused", Refusal::ofLate),
+                numbers,
+                epoch ? Optional.of(fields.object(AMENDMENT, Amendment::of)) : Optional.empty());
         fields.end();
         return batch;
     }

@@ -14,13 +14,15 @@ import java.util.Set;
  * this lane, and does each change in it stand, by this consortium document?
  */
 public final class BatchCheck {
+    private final Epoch epoch;
     private final ConsortiumDocument document;
     private final PoliciesInForce policies;
     private final SignatureVerifier verifier;
 
-    public BatchCheck(ConsortiumDocument document, SignatureVerifier verifier) {
-        this.document = document;
-        this.policies = new PoliciesInForce(document);
+    public BatchCheck(Epoch epoch, SignatureVerifier verifier) {
+        this.epoch = epoch;
+        this.document = epoch.document();
+        this.policies = new PoliciesInForce(epoch);
         this.verifier = verifier;
     }
 
@@ -58,6 +60,13 @@ public final class BatchCheck {
         List<ChangeVerdict> verdicts = new ArrayList<>(batch.changes().size());
         for (EndorsedChange change : batch.changes()) {
             Optional<BatchCondition> violation = violation(change, state);
+            if (violation.isEmpty()
+                    && !batch.numbers().isEmpty()
+                    && !batch.numbers()
+                            .get(verdicts.size())
+                            .equals(state.next(change.header().card()))) {
+                violation = Optional.of(BatchCondition.NUMBERS);
+            }
             if (violation.isEmpty()) {
                 state.apply(change.proposal());
             }
@@ -75,6 +84,8 @@ public final class BatchCheck {
         check(broken, batch.parent().equals(state.head()), BatchCondition.PARENT);
         check(broken, withinLimits(batch), BatchCondition.LIMITS);
         check(broken, batch.late().stream().allMatch(this::signed), BatchCondition.ANSWERS);
+        boolean numbered = epoch.allows(Form.NUMBERS) && !batch.changes().isEmpty();
+        check(broken, batch.numbers().isEmpty() != numbered, BatchCondition.NUMBERS);
         return broken;
     }
 
@@ -86,9 +97,9 @@ public final class BatchCheck {
 
     private static boolean withinLimits(Batch batch) {
         int changes = batch.changes().size();
-        return changes > 0
-                && changes <= Batch.MAX_CHANGES
-                && CanonicalJson.bytes(batch.tree()).length <= Batch.MAX_BYTES;
+        boolean fits =
+                batch.amendment().isPresent() ? changes == 0 && batch.late().isEmpty() : changes > 0;
+        return fits && changes <= Batch.MAX_CHANGES && CanonicalJson.bytes(batch.tree()).length <= Batch.MAX_BYTES;
     }
 
     private Optional<BatchCondition> violation(EndorsedChange change, LaneState state) {
@@ -99,7 +110,7 @@ public final class BatchCheck {
 
     /** What is wrong with a change by its header and the document alone, on a lane. */
     public Optional<BatchCondition> membershipViolation(Header header, LaneState state) {
-        if (!header.consortium().equals(document.version())) {
+        if (epoch.at(header.consortium()).isEmpty()) {
             return Optional.of(BatchCondition.CONSORTIUM);
         }
         if (header.card().lane(document.lanes()) != state.lane()) {
@@ -108,11 +119,19 @@ public final class BatchCheck {
         if (!policies.names(header)) {
             return Optional.of(BatchCondition.POLICY);
         }
-        if (!document.writes(header.author(), header.section())
-                || !header.parties().include(header.author())) {
+        if (!document.writes(header.author(), header.section()) || !epoch.names(header.parties(), header.author())) {
             return Optional.of(BatchCondition.AUTHOR);
         }
-        return Optional.empty();
+        return header.handover().isEmpty() || mayHandOver(header)
+                ? Optional.empty()
+                : Optional.of(BatchCondition.PARTIES);
+    }
+
+    /** It builds on the change that gave the card its parties, so that two at once collide. */
+    private boolean mayHandOver(Header header) {
+        return epoch.allows(Form.HANDOVER)
+                && header.section() == Section.IDENTITY
+                && header.structural(TouchKey.CARD).flatMap(Touch::base).isPresent();
     }
 
     /** What keeps a change from being the next on this state of its lane, signatures and answers aside. */
@@ -181,14 +200,16 @@ public final class BatchCheck {
         boolean basisFits =
                 answer.fold(approval -> approval.basis() == (reader ? Basis.CONTENT : Basis.HEADER), refusal -> true);
         return basisFits
-                && header.parties().include(organization)
+                && epoch.names(header.parties(), organization)
                 && !organization.equals(header.author())
-                && signed(answer);
+                && signed(answer, header.consortium());
     }
 
     /** Whether this is its author's word that it takes the change back. */
     public boolean withdraws(Answer answer, Header header) {
-        return answer instanceof Refusal && answer.organization().equals(header.author()) && signed(answer);
+        return answer instanceof Refusal
+                && answer.organization().equals(header.author())
+                && signed(answer, header.consortium());
     }
 
     private boolean endorsed(Header header, Set<OrganizationId> approving) {
@@ -199,11 +220,19 @@ public final class BatchCheck {
         }
     }
 
-    /** Whether an answer's signature verifies. */
+    /** Whether an answer verifies with its organization's key of this epoch, whichever version its change names. */
     public boolean signed(Answer answer) {
-        return document.organization(answer.organization())
-                .map(member -> verifier.verifies(
-                        member.keys().approval(), answer.signedBytes(document.version()), answer.signature()))
-                .orElse(false);
+        for (long made = epoch.version(); made > 0; made--) {
+            if (signed(answer, new ConsortiumVersion(document.version().id(), made))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean signed(Answer answer, ConsortiumVersion made) {
+        return epoch.approvalKey(answer.organization())
+                .filter(key -> verifier.verifies(key, answer.signedBytes(made), answer.signature()))
+                .isPresent();
     }
 }

@@ -20,7 +20,9 @@ public enum BatchCondition {
     BASES("the change corrects a version that is not the current one"),
     REQUIREMENTS("a change that this one requires was not committed before it"),
     CARD("the card has not been opened"),
-    SECTION_KEYS("no change has created the keys of the section");
+    SECTION_KEYS("no change has created the keys of the section"),
+    AMENDMENT("the amendment does not follow the document in force, or too few signed it"),
+    NUMBERS("the changes do not have the next numbers of their cards");
 
     private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
     private final String sentence;

@@ -35,11 +35,11 @@ public record Consortium(
 
     /** One member's signature. */
     public record MemberSignature(OrganizationId organization, Signature signature) {
-        private Object tree() {
+        Object tree() {
             return List.of(organization.value(), signature.base64());
         }
 
-        private static MemberSignature of(Object tree) {
+        static MemberSignature of(Object tree) {
             List<?> pair = Trees.tuple(tree, 2);
             return new MemberSignature(new OrganizationId((String) pair.get(0)), new Signature((String) pair.get(1)));
         }

@@ -117,4 +117,13 @@ public sealed interface Event {
 
     /** The ciphertext of a committed change, for whoever lacks it; its header binds it. */
     record ContentGiven(ChangeId change, Bytes ciphertext) implements Event {}
+
+    /** Somebody has signed an amendment; it has these signatures, and other copies may have others. */
+    record AmendmentSigned(Amendment amendment) implements Event {}
+
+    /** An amendment has all signatures that it needs: a member asks the validator for its epoch on a lane. */
+    record EpochAsked(Amendment amendment) implements Event {}
+
+    /** A member has seen an epoch on the ledger. */
+    record EpochEntered(EpochWitness witness) implements Event {}
 }

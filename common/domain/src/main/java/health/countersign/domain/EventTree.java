@@ -2,6 +2,7 @@ package health.countersign.domain;
 
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
+import health.countersign.domain.Event.AmendmentSigned;
 import health.countersign.domain.Event.ApprovalGiven;
 import health.countersign.domain.Event.ApprovalRefused;
 import health.countersign.domain.Event.BatchCommitted;
@@ -10,6 +11,8 @@ import health.countersign.domain.Event.BatchObjected;
 import health.countersign.domain.Event.BatchSealed;
 import health.countersign.domain.Event.ChangeCommitted;
 import health.countersign.domain.Event.ContentGiven;
+import health.countersign.domain.Event.EpochAsked;
+import health.countersign.domain.Event.EpochEntered;
 import health.countersign.domain.Event.KeysAsked;
 import health.countersign.domain.Event.KeysGiven;
 import health.countersign.domain.Event.ProposalEndorsed;
@@ -183,7 +186,22 @@ public final class EventTree {
                             "change", event.change().hex(),
                             "ciphertext", event.ciphertext().base64()),
                     fields -> new ContentGiven(
-                            fields.value("change", ChangeId::new), fields.value("ciphertext", Bytes::ofBase64))));
+                            fields.value("change", ChangeId::new), fields.value("ciphertext", Bytes::ofBase64))),
+            new Form<>(
+                    "amendment-signed",
+                    AmendmentSigned.class,
+                    event -> Trees.object("amendment", event.amendment().tree()),
+                    fields -> new AmendmentSigned(fields.object("amendment", Amendment::of))),
+            new Form<>(
+                    "epoch-asked",
+                    EpochAsked.class,
+                    event -> Trees.object("amendment", event.amendment().tree()),
+                    fields -> new EpochAsked(fields.object("amendment", Amendment::of))),
+            new Form<>(
+                    "epoch-entered",
+                    EpochEntered.class,
+                    event -> event.witness().fields(),
+                    fields -> new EpochEntered(EpochWitness.of(fields))));
 
     private EventTree() {}
 

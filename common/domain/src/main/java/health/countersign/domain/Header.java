@@ -12,7 +12,7 @@ import java.util.Set;
  * Everything about a change that is signed in clear: what its author, its reviewers and the ledger agree on. Content
  * stays outside and is bound by {@code commitment} and {@code content}.
  *
- * @param parties the organizations of the card, the same in each of its changes
+ * @param parties the organizations that the card has before the change, or is opened with
  * @param touches what the change touches, ascending by key, never empty, at most {@value #MAX_TOUCHES}
  * @param requires changes of the same card that must be committed before or with this one, ascending
  * @param commitment Merkle root over the salted leaves of the content
@@ -20,6 +20,7 @@ import java.util.Set;
  * @param policy the text of the section's endorsement policy in force
  * @param deadline until when answers count, by the broker's append time; milliseconds are kept
  * @param nonce 128 random bits, so that the same content proposed twice is two changes
+ * @param handover the parties that the card has after the change, if it gives it others
  */
 public record Header(
         ConsortiumVersion consortium,
@@ -33,7 +34,10 @@ public record Header(
         ContentReference content,
         String policy,
         Instant deadline,
-        Nonce nonce) {
+        Nonce nonce,
+        Optional<Handover> handover) {
+    private static final String HANDOVER = "handover";
+
     /** More would not fit a batch together with its answers. */
     public static final int MAX_TOUCHES = 256;
 
@@ -48,6 +52,54 @@ public record Header(
         }
         Trees.ascending(touches.stream().map(Touch::key).toList(), "touches");
         deadline = Instant.ofEpochMilli(deadline.toEpochMilli());
+    }
+
+    /** The header of a change that leaves the parties as they are. */
+    public Header(
+            ConsortiumVersion consortium,
+            CardId card,
+            Section section,
+            OrganizationId author,
+            Parties parties,
+            List<Touch> touches,
+            List<ChangeId> requires,
+            Digest commitment,
+            ContentReference content,
+            String policy,
+            Instant deadline,
+            Nonce nonce) {
+        this(
+                consortium,
+                card,
+                section,
+                author,
+                parties,
+                touches,
+                requires,
+                commitment,
+                content,
+                policy,
+                deadline,
+                nonce,
+                Optional.empty());
+    }
+
+    /** The same with another content. */
+    public Header with(ContentReference other) {
+        return new Header(
+                consortium,
+                card,
+                section,
+                author,
+                parties,
+                touches,
+                requires,
+                commitment,
+                other,
+                policy,
+                deadline,
+                nonce,
+                handover);
     }
 
     /** Changes that must be committed for this one to be: the named requirements and every base. */
@@ -67,6 +119,22 @@ public record Header(
         return touchesNew(TouchKey.structural(card, TouchKey.keys(section)));
     }
 
+    /** Whether this change gives its section keys: the first, or the next. */
+    public boolean bringsKeys() {
+        return structural(TouchKey.keys(section)).isPresent();
+    }
+
+    /** How it touches {@link TouchKey#CARD} or {@link TouchKey#keys}, if it does. */
+    public Optional<Touch> structural(String name) {
+        TouchKey key = TouchKey.structural(card, name);
+        return touches.stream().filter(touch -> touch.key().equals(key)).findFirst();
+    }
+
+    /** The parties that this change gives its card: it opens it, or hands it over. */
+    public Optional<Parties> newParties() {
+        return opensCard() ? Optional.of(parties) : handover.map(next -> Parties.of(next.parties()));
+    }
+
     private boolean touchesNew(TouchKey key) {
         return touches.contains(new Touch(key, Optional.empty()));
     }
@@ -81,8 +149,8 @@ public record Header(
 
     /** The header without {@code commitment} and {@code content}: what the ciphertext is bound to. */
     public Map<String, Object> boundTree() {
-        return Trees.object(
-                "v", 1L,
+        Map<String, Object> tree = Trees.object(
+                "v", handover.isPresent() ? 2L : 1L,
                 "consortium", consortium.tree(),
                 "card", card.value(),
                 "section", section.wire(),
@@ -93,12 +161,15 @@ public record Header(
                 "policy", policy,
                 "deadline", deadline.toEpochMilli(),
                 "nonce", nonce.hex());
+        handover.ifPresent(next -> tree.put(HANDOVER, next.tree()));
+        return tree;
     }
 
     /** Reads a header strictly. */
     public static Header of(Object tree) {
         Fields fields = Fields.of(tree);
-        fields.constant("v", 1L);
+        boolean handsOver = fields.has(HANDOVER);
+        fields.constant("v", handsOver ? 2L : 1L);
         Header header;
         try {
             header = new Header(
@@ -113,7 +184,8 @@ public record Header(
                     fields.object("content", ContentReference::of),
                     fields.string("policy"),
                     Instant.ofEpochMilli(fields.integer("deadline")),
-                    fields.value("nonce", Nonce::new));
+                    fields.value("nonce", Nonce::new),
+                    handsOver ? Optional.of(fields.object(HANDOVER, Handover::of)) : Optional.empty());
         } catch (IllegalArgumentException e) {
             throw new MalformedException("", e.getMessage());
         }

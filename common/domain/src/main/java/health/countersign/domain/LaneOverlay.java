@@ -13,17 +13,23 @@ import java.util.Set;
 public final class LaneOverlay implements LaneState {
     private record CardKey(CardId card, TouchKey key) {}
 
+    /** So many changes of a card are on top, the last of which is this one. */
+    private record Added(long count, ChangeId last) {}
+
     private final LaneState beneath;
+    private final Map<CardId, Added> added = new HashMap<>();
     private final Set<ChangeId> committed = new HashSet<>();
     private final Map<CardKey, ChangeId> current = new HashMap<>();
     private final Map<CardId, Parties> parties = new HashMap<>();
     private String head;
     private long seq;
+    private long version;
 
     public LaneOverlay(LaneState beneath) {
         this.beneath = beneath;
         this.head = beneath.head();
         this.seq = beneath.seq();
+        this.version = beneath.version();
     }
 
     /** A lane of which only the genesis is there. */
@@ -35,10 +41,14 @@ public final class LaneOverlay implements LaneState {
     public void apply(Proposal change) {
         Header header = change.header();
         committed.add(change.id());
+        added.merge(header.card(), new Added(1, change.id()), (all, one) -> new Added(all.count() + 1, one.last()));
         header.touches().forEach(touch -> current.put(new CardKey(header.card(), touch.key()), change.id()));
-        if (header.opensCard()) {
-            parties.put(header.card(), header.parties());
-        }
+        header.newParties().ifPresent(next -> parties.put(header.card(), next));
+    }
+
+    /** From the next transaction on this version of the consortium document holds. */
+    public void enter(long next) {
+        version = next;
     }
 
     /** The lane goes on: its head is now this transaction. */
@@ -63,6 +73,11 @@ public final class LaneOverlay implements LaneState {
     }
 
     @Override
+    public long version() {
+        return version;
+    }
+
+    @Override
     public boolean committed(ChangeId change) {
         return committed.contains(change) || beneath.committed(change);
     }
@@ -77,10 +92,27 @@ public final class LaneOverlay implements LaneState {
         return Optional.ofNullable(parties.get(card)).or(() -> beneath.parties(card));
     }
 
+    @Override
+    public CardNumber next(CardId card) {
+        CardNumber below = beneath.next(card);
+        Added above = added.get(card);
+        return above == null ? below : new CardNumber(below.number() + above.count(), Optional.of(above.last()));
+    }
+
     private record Genesis(int lane, String head) implements LaneState {
         @Override
         public long seq() {
             return 0;
+        }
+
+        @Override
+        public long version() {
+            return 1;
+        }
+
+        @Override
+        public CardNumber next(CardId card) {
+            return CardNumber.FIRST;
         }
 
         @Override

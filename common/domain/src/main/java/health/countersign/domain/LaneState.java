@@ -12,10 +12,16 @@ public interface LaneState {
     /** Position of the head; 0 for the genesis. */
     long seq();
 
+    /** The version of the consortium document that holds after the head. */
+    long version();
+
     boolean committed(ChangeId change);
 
     /** The change that made the current version of what this key stands for on this card. */
     Optional<ChangeId> current(CardId card, TouchKey key);
+
+    /** The number that the next change of a card gets. */
+    CardNumber next(CardId card);
 
     /** The parties of a card; empty if it is not open. */
     Optional<Parties> parties(CardId card);

@@ -3,9 +3,9 @@ package health.countersign.domain;
 import java.util.List;
 import java.util.Optional;
 
-/** The organizations of a card, fixed when it is opened; not listed means every member of the consortium version. */
+/** The organizations of a card; not listed means the founders of the consortium, for ever. */
 public record Parties(Optional<List<OrganizationId>> listed) {
-    /** Every member. */
+    /** Every founder. */
     public static final Parties ALL = new Parties(Optional.empty());
 
     public Parties {
@@ -16,6 +16,7 @@ public record Parties(Optional<List<OrganizationId>> listed) {
         return new Parties(Optional.of(organizations.stream().sorted().toList()));
     }
 
+    /** Whether a founder is one of them. Of others only {@link Epoch#names} can tell. */
     public boolean include(OrganizationId organization) {
         return listed.map(list -> list.contains(organization)).orElse(true);
     }

@@ -5,19 +5,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The policies of one consortium document. Those for cards whose parties are all members, which nearly all cards are,
+ * The policies of one consortium document. Those for cards whose parties are the founders, which many cards are,
  * are worked out once. Safe for several threads.
  */
 public final class PoliciesInForce {
     private record Authorship(Section section, OrganizationId author) {}
 
-    private final ConsortiumDocument document;
+    private final Epoch epoch;
     private final Map<Section, String> texts = new EnumMap<>(Section.class);
     private final Map<Authorship, ResolvedPolicy> ofAllMembers = new ConcurrentHashMap<>();
 
-    public PoliciesInForce(ConsortiumDocument document) {
-        this.document = document;
-        document.sections()
+    public PoliciesInForce(Epoch epoch) {
+        this.epoch = epoch;
+        epoch.document()
+                .sections()
                 .forEach((section, terms) -> texts.put(section, terms.policy().text()));
     }
 
@@ -33,13 +34,13 @@ public final class PoliciesInForce {
      */
     public ResolvedPolicy resolve(Header header) {
         return header.parties().equals(Parties.ALL)
-                        && document.organization(header.author()).isPresent()
+                        && epoch.document().organization(header.author()).isPresent()
                 ? ofAllMembers.computeIfAbsent(
                         new Authorship(header.section(), header.author()), usual -> resolveAnew(header))
                 : resolveAnew(header);
     }
 
     private ResolvedPolicy resolveAnew(Header header) {
-        return document.resolve(header.section(), header.parties(), header.author());
+        return epoch.resolve(header.section(), header.parties(), header.author());
     }
 }

@@ -10,7 +10,8 @@ public sealed interface Rejection {
             "refused", "The quorum can no longer be reached: too many organizations refused.",
             "stale", "Another change of the same version was committed first.",
             "requirement-rejected", "A change that this one requires was rejected or expired.",
-            "unsealable", "Enough organizations objected to sealing it.");
+            "unsealable", "Enough organizations objected to sealing it.",
+            "consortium-changed", "The change was made under another version of the consortium document.");
 
     /** Stable code, also shown to people. */
     String code();
@@ -80,6 +81,19 @@ public sealed interface Rejection {
         }
     }
 
+    /** The lane has entered this version, which {@linkplain Epoch#outdates outdates} it. */
+    record ConsortiumChanged(long version) implements Rejection {
+        @Override
+        public String code() {
+            return "consortium-changed";
+        }
+
+        @Override
+        public Map<String, Object> tree() {
+            return Trees.object("code", code(), "version", version);
+        }
+    }
+
     /** Reads a rejection strictly. */
     static Rejection of(Object tree) {
         Fields fields = Fields.of(tree);
@@ -92,6 +106,7 @@ public sealed interface Rejection {
                         new Unsealable(
                                 fields.value("condition", BatchCondition::of),
                                 fields.list("objecting", item -> new OrganizationId((String) item)));
+                    case "consortium-changed" -> new ConsortiumChanged(fields.integer("version"));
                     default -> throw fields.malformed("code", "unknown rejection");
                 };
         fields.end();

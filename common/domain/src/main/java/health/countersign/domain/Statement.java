@@ -18,6 +18,8 @@ public enum Statement {
     CONSORTIUM,
     ANNEX,
     MEMBER,
+    AMENDMENT,
+    EPOCH,
     TOUCH,
     COMMITMENT;
 

@@ -23,7 +23,7 @@ class BatchCheckTest {
     private final CardId card = CardId.random();
     private final int lane = card.lane(4);
     private final LaneOverlay state = LaneOverlay.genesis(lane, GENESIS);
-    private final BatchCheck check = new BatchCheck(laptop.document, Laptop::verifies);
+    private final BatchCheck check = new BatchCheck(Epoch.first(laptop.document), Laptop::verifies);
     private final EndorsedChange opening = endorsed(
             header(Section.IDENTITY, Laptop.HOSPITAL_A, touch(TouchKey.CARD), touch(TouchKey.keys(Section.IDENTITY))));
 

@@ -18,6 +18,12 @@ class EventTreeTest {
     private static final BatchPosition BATCH = new BatchPosition(2, 7, 1, new Digest("55".repeat(32)));
     private static final LedgerPosition POSITION = new LedgerPosition(2, 7, "66".repeat(32), 9);
     private static final Signature SIGNATURE = Signature.of(new byte[64]);
+    private static final Amendment AMENDMENT = new Amendment(
+            new Laptop().document,
+            Optional.empty(),
+            Form.known(),
+            List.of(new Amendment.Contact(Words.CLINIC, "https://clinic.example", "{}")),
+            List.of(new Consortium.MemberSignature(Words.CLINIC, SIGNATURE)));
 
     private final List<Event> one = List.of(
             new Event.ProposalSubmitted(CHANGE.proposal(), Bytes.of(new byte[] {1, 2}), List.of()),
@@ -48,7 +54,10 @@ class EventTreeTest {
                     2,
                     SIGNATURE)),
             new Event.KeysGiven(wrap(Wrap.Purpose.INDEX), wrap(Wrap.Purpose.SECTION)),
-            new Event.ContentGiven(CHANGE.id(), Bytes.of(new byte[] {1, 2})));
+            new Event.ContentGiven(CHANGE.id(), Bytes.of(new byte[] {1, 2})),
+            new Event.AmendmentSigned(AMENDMENT),
+            new Event.EpochAsked(AMENDMENT),
+            new Event.EpochEntered(new EpochWitness(3, AMENDMENT.fingerprint(), Words.CLINIC, SIGNATURE)));
 
     private static Wrap wrap(Wrap.Purpose purpose) {
         Header header = CHANGE.header();
@@ -77,6 +86,7 @@ class EventTreeTest {
                         new Rejection.Refused(List.of(Words.CLINIC)),
                         new Rejection.Stale(CHANGE.id()),
                         new Rejection.RequirementRejected(CHANGE.id()),
+                        new Rejection.ConsortiumChanged(2),
                         new Rejection.Unsealable(BatchCondition.QUORUM, List.of(Words.CLINIC)))
                 .forEach(rejection -> assertThat(Rejection.of(rejection.tree())).isEqualTo(rejection));
     }

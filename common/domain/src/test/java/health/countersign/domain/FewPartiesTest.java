@@ -32,7 +32,8 @@ class FewPartiesTest {
         EndorsedChange unread = endorsed(Section.MEDICAL, TouchKey.keys(Section.MEDICAL));
         Batch batch = new Batch(document.version(), lane, 1, GENESIS, 1, List.of(opening, unread), List.of());
 
-        assertThat(new BatchCheck(document, Laptop::verifies).violations(batch, LaneOverlay.genesis(lane, GENESIS)))
+        assertThat(new BatchCheck(Epoch.first(document), Laptop::verifies)
+                        .violations(batch, LaneOverlay.genesis(lane, GENESIS)))
                 .containsExactly(new Objection.Violation(Optional.of(unread.id()), BatchCondition.QUORUM));
     }
 

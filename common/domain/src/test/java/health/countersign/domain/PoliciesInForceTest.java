@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class PoliciesInForceTest {
     private final ConsortiumDocument document = new Laptop().document;
-    private final PoliciesInForce policies = new PoliciesInForce(document);
+    private final PoliciesInForce policies = new PoliciesInForce(Epoch.first(document));
 
     @ParameterizedTest
     @EnumSource(Section.class)

@@ -81,14 +81,15 @@ public final class LaneTransactions {
         return new Condition.Threshold(keys.size(), keys);
     }
 
-    /** The transaction that carries this batch on this lane, still without signatures. */
+    /** The transaction that carries this batch on this lane, still without signatures; an epoch has the next lock. */
     public Draft draft(String laneId, Batch batch) {
+        Lock after = batch.amendment().map(next -> Lock.of(next.document())).orElse(lock);
         OutputReference head = new OutputReference(batch.parent(), 0);
         TransactionBody body = TransactionBody.of(
                 new Asset.Existing(laneId),
                 List.of(new Input(lock.condition().keys(), Optional.of(head))),
                 batch.tree(),
-                List.of(Output.of(lock.condition())));
+                List.of(Output.of(after.condition())));
         return new Draft(batch, body);
     }
 

@@ -24,6 +24,10 @@ public record LedgerViolation(String code, String sentence) {
             new LedgerViolation("condition-uri", "'uri' does not match 'details' in the condition of the output");
     public static final LedgerViolation METADATA =
             new LedgerViolation("metadata", "the transaction's metadata is not a batch of changes");
+    public static final LedgerViolation EPOCH_EARLY =
+            new LedgerViolation("epoch-early", "the lane enters a version that lane 0 has not entered");
+    public static final LedgerViolation UNKNOWN_FORM = new LedgerViolation(
+            "unknown-form", "the transaction has a form that only a later version of this program reads");
 
     static LedgerViolation of(BatchCondition condition) {
         return new LedgerViolation(condition.wire(), condition.sentence());

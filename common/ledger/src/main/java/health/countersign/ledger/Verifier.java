@@ -1,10 +1,11 @@
 package health.countersign.ledger;
 
+import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
-import health.countersign.domain.BatchCheck;
 import health.countersign.domain.BatchCheck.ChangeVerdict;
 import health.countersign.domain.BatchCondition;
 import health.countersign.domain.Consortium;
+import health.countersign.domain.Form;
 import health.countersign.domain.LaneOverlay;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.MalformedException;
@@ -18,34 +19,46 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Judges what the ledger holds by the consortium document alone: presence on the ledger proves nothing. The document's
- * own signatures ({@link Consortium#signedByAll}) are taken for checked.
+ * Judges what the ledger holds by the founding document alone: presence on the ledger proves nothing. Each part of a
+ * lane is judged by the version that holds there. The founders' signatures ({@link Consortium#signedByAll}) are taken for checked.
  */
 public final class Verifier {
     private final Consortium consortium;
-    private final LaneTransactions transactions;
     private final SignatureVerifier signatures;
-    private final BatchCheck check;
+    private final Epochs epochs;
 
     public Verifier(Consortium consortium, SignatureVerifier signatures) {
         this.consortium = consortium;
-        this.transactions = new LaneTransactions(consortium.document());
         this.signatures = signatures;
-        this.check = new BatchCheck(consortium.document(), signatures);
+        this.epochs = new Epochs(consortium, signatures);
     }
 
-    /** Judges a lane from its genesis on, in the chain's order. */
+    /** The epochs that it has found on lane 0, or was told of. */
+    public Epochs epochs() {
+        return epochs;
+    }
+
+    /**
+     * Judges a lane from its genesis on, in the chain's order, up to what it cannot judge. Lane 0 must be judged before
+     * the others.
+     */
     public LaneVerdict judgeLane(int lane, Iterable<Transaction> chain) {
         LaneOverlay state = LaneOverlay.genesis(lane, consortium.lanes().get(lane));
         List<TransactionVerdict> verdicts = new ArrayList<>();
         for (Transaction tx : chain) {
-            verdicts.add(verdicts.isEmpty() ? judgeGenesis(tx, lane) : judge(tx, state));
+            try {
+                verdicts.add(verdicts.isEmpty() ? judgeGenesis(tx, lane) : judge(tx, state));
+            } catch (CannotJudgeException end) {
+                verdicts.add(failed(tx, state.seq() + 1, end.violation()));
+                break;
+            }
         }
         return new LaneVerdict(lane, state.head(), verdicts);
     }
 
     /** Judges a lane's first transaction: the annex names it, the document makes it, all founders signed it. */
     public TransactionVerdict judgeGenesis(Transaction tx, int lane) {
+        LaneTransactions transactions = epochs.at(1).transactions();
         TransactionBody agreed = transactions.genesis(lane);
         Optional<LedgerViolation> violation = Optional.empty();
         if (!tx.id().equals(consortium.lanes().get(lane))) {
@@ -59,6 +72,8 @@ public final class Verifier {
     /**
      * Judges the next transaction of a lane, moves the state by each change that stands, and moves the head if the
      * transaction spends it: the ledger has spoken, whatever we make of what it took.
+     *
+     * @throws CannotJudgeException and then nothing has moved
      */
     public TransactionVerdict judge(Transaction tx, LaneOverlay state) {
         return judge(tx, state, () -> judgeBatch(tx, state));
@@ -80,16 +95,47 @@ public final class Verifier {
         if (!tx.parent().filter(head::equals).isPresent()) {
             return failed(tx, state.seq() + 1, LedgerViolation.BROKEN_CHAIN);
         }
-        TransactionVerdict verdict = violation(tx, state.lane())
-                .map(violation -> failed(tx, state.seq() + 1, violation))
+        Optional<Amendment> amendment = Batch.amendmentIn(tx.metadata());
+        Lock lock = epochs.at(state.version()).transactions().lock();
+        Optional<LedgerViolation> unopened = opening(tx, state.lane(), lock);
+        if (unopened.isEmpty() && isOfLaterFormat(tx, state)) {
+            throw CannotJudgeException.unknownForm();
+        }
+        TransactionVerdict verdict = unopened.map(violation -> failed(tx, state.seq() + 1, violation))
+                .or(() -> amendment.map(next -> judgeEpoch(tx, state, lock, next)))
+                .or(() -> closing(tx, lock, lock).map(violation -> failed(tx, state.seq() + 1, violation)))
                 .orElseGet(batch);
         state.advance(tx.id());
         return verdict;
     }
 
-    /** What is wrong with the transaction around its batch, on this lane. */
-    Optional<LedgerViolation> violation(Transaction tx, int lane) {
-        Condition agreed = transactions.lock().condition();
+    /** Lock and amendment decide: whatever else is wrong with an epoch does not stand, but does not undo it. */
+    private TransactionVerdict judgeEpoch(Transaction tx, LaneOverlay state, Lock lock, Amendment amendment) {
+        long seq = state.seq() + 1;
+        if (state.lane() > 0
+                && epochs.after(state.version()).isEmpty()
+                && Tally.counts(epochs.at(state.version()).epoch(), amendment, signatures)) {
+            throw CannotJudgeException.early();
+        }
+        if (!epochs.admits(state, amendment)) {
+            return failed(tx, seq, LedgerViolation.of(BatchCondition.AMENDMENT));
+        }
+        if (!Form.known().containsAll(amendment.forms())) {
+            throw CannotJudgeException.unknownForm();
+        }
+        Lock next = Lock.of(amendment.document());
+        if (!tx.outputs().get(0).condition().equals(next.condition())) {
+            return failed(tx, seq, LedgerViolation.of(BatchCondition.LOCK));
+        }
+        Optional<LedgerViolation> violation =
+                closing(tx, lock, next).or(() -> misplaced(Batch.of(tx.metadata()), state));
+        epochs.enter(amendment);
+        state.enter(amendment.version());
+        return new TransactionVerdict(tx.id(), seq, violation, List.of());
+    }
+
+    /** What is wrong with how the transaction spends this lock, on this lane. */
+    private Optional<LedgerViolation> opening(Transaction tx, int lane, Lock lock) {
         if (!tx.assetId().equals(consortium.lanes().get(lane))) {
             return Optional.of(LedgerViolation.UNKNOWN_LANE);
         }
@@ -98,16 +144,17 @@ public final class Verifier {
                 || tx.outputs().get(0).amount() != 1) {
             return Optional.of(LedgerViolation.SHAPE);
         }
-        if (!opens(tx, agreed)) {
+        if (!opens(tx, lock.condition())) {
             return Optional.of(LedgerViolation.FULFILLMENT);
         }
-        if (!sealed(tx.fulfillments().get(0))) {
-            return Optional.of(LedgerViolation.SEALS);
-        }
-        if (!tx.outputs().get(0).condition().equals(agreed)) {
-            return Optional.of(LedgerViolation.of(BatchCondition.LOCK));
-        }
-        return Honesty.violation(tx, List.of(Output.of(agreed)));
+        return sealed(tx.fulfillments().get(0), lock) ? Optional.empty() : Optional.of(LedgerViolation.SEALS);
+    }
+
+    /** What is wrong with how it locks the lane again. */
+    private static Optional<LedgerViolation> closing(Transaction tx, Lock spent, Lock next) {
+        return tx.outputs().get(0).condition().equals(next.condition())
+                ? Honesty.violation(tx, List.of(Output.of(spent.condition())))
+                : Optional.of(LedgerViolation.of(BatchCondition.LOCK));
     }
 
     private TransactionVerdict judgeBatch(Transaction tx, LaneOverlay state) {
@@ -117,14 +164,28 @@ public final class Verifier {
         } catch (MalformedException | IllegalArgumentException notABatch) {
             return failed(tx, state.seq() + 1, LedgerViolation.METADATA);
         }
-        Optional<BatchCondition> misplaced = misplaced(batch, state);
+        Optional<LedgerViolation> misplaced = misplaced(batch, state);
         return misplaced.isPresent()
-                ? failed(tx, state.seq() + 1, LedgerViolation.of(misplaced.get()))
-                : new TransactionVerdict(tx.id(), state.seq() + 1, Optional.empty(), check.judge(batch, state));
+                ? failed(tx, state.seq() + 1, misplaced.get())
+                : new TransactionVerdict(
+                        tx.id(),
+                        state.seq() + 1,
+                        Optional.empty(),
+                        epochs.at(state.version()).check().judge(batch, state));
     }
 
-    private Optional<BatchCondition> misplaced(Batch batch, LaneState state) {
-        return check.placement(batch, state).stream().findFirst();
+    private Optional<LedgerViolation> misplaced(Batch batch, LaneState state) {
+        return epochs.at(state.version()).check().placement(batch, state).stream()
+                .findFirst()
+                .map(LedgerViolation::of);
+    }
+
+    /** Before the first amendment nothing but the first format can have been agreed. */
+    private static boolean isOfLaterFormat(Transaction tx, LaneState state) {
+        return state.version() > 1
+                && tx.metadata() != null
+                && tx.metadata().get("v") instanceof Long v
+                && v > Batch.FORMAT;
     }
 
     private boolean opens(Transaction tx, Condition condition) {
@@ -133,16 +194,14 @@ public final class Verifier {
     }
 
     /** Counts organizations, never keys, and one branch of the lock at a time. */
-    private boolean sealed(Fulfillment fulfillment) {
+    private static boolean sealed(Fulfillment fulfillment, Lock lock) {
         for (Lock.Branch branch : Lock.Branch.values()) {
             NavigableSet<OrganizationId> organizations = new TreeSet<>();
             fulfillment
                     .signatures()
-                    .forEach(signature -> transactions
-                            .lock()
-                            .owner(branch, signature.publicKey())
-                            .ifPresent(organizations::add));
-            if (transactions.lock().opensFor(organizations)) {
+                    .forEach(signature ->
+                            lock.owner(branch, signature.publicKey()).ifPresent(organizations::add));
+            if (lock.opensFor(organizations)) {
                 return true;
             }
         }

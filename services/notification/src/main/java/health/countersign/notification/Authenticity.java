@@ -5,6 +5,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ApprovalGiven;
 import health.countersign.domain.Event.ApprovalRefused;
@@ -44,7 +45,7 @@ final class Authenticity {
         this.document = consortium.document();
         this.transactions = new LaneTransactions(document);
         this.verifier = verifier;
-        this.check = new BatchCheck(document, verifier);
+        this.check = new BatchCheck(Epoch.first(document), verifier);
     }
 
     /** The genuine facts of a poll, in order. */

@@ -4,6 +4,7 @@ import health.countersign.domain.BatchCheck;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.domain.Signature;
@@ -35,7 +36,7 @@ public final class MemberIdentity {
         this.keys = keys;
         this.consortium = consortium;
         this.signatures = new RememberingVerifier(verifier, VERDICTS);
-        this.check = new BatchCheck(consortium.document(), signatures);
+        this.check = new BatchCheck(Epoch.first(consortium.document()), signatures);
         this.verifier = new Verifier(consortium, signatures);
         this.transactions = new LaneTransactions(consortium.document());
         boolean named = consortium

@@ -10,16 +10,25 @@ import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
 import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.SigningKey;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The files with an organization's private keys: one for each use, readable by their owner only, in a directory that
- * nobody else may enter.
+ * nobody else may enter. Keys that replace them are added to one more file, and none is ever removed.
  */
 public final class KeyDirectory {
     /** What a key is for; each use has a key and a file of its own. */
@@ -37,6 +46,11 @@ public final class KeyDirectory {
             return this == WRAPPING ? "X25519" : "Ed25519";
         }
     }
+
+    /** The file with all keys that were made to replace others, the oldest first. */
+    public static final String LATER = "later.key";
+
+    private static final JsonLimits LIMITS = JsonLimits.ofBytes(1_000_000);
 
     private final Path directory;
     private final Ed25519 ed25519;
@@ -72,22 +86,113 @@ public final class KeyDirectory {
                 WrappingKey.of(secret(Use.WRAPPING)));
     }
 
-    /** The 32 private bytes of a key. */
+    /**
+     * Makes four more keys, for an amendment; the recovery key goes to another directory. Who has lost its keys begins
+     * with empty directories.
+     */
+    public Organization.Keys renew(Path offline) throws IOException {
+        PrivateFiles.makeDirectory(directory);
+        PrivateFiles.makeDirectory(offline);
+        List<Use> working = List.of(Use.APPROVAL, Use.SEAL, Use.WRAPPING);
+        for (Use use : working) {
+            if (Files.notExists(file(use))) {
+                generate(use);
+            }
+        }
+        PublicKey recovery = new KeyDirectory(offline, ed25519)
+                .addLater(List.of(Use.RECOVERY))
+                .get(0);
+        List<PublicKey> keys = addLater(working);
+        return new Organization.Keys(keys.get(0), keys.get(1), recovery, keys.get(2));
+    }
+
+    /** The working keys of all generations; it looks here again when it misses some. */
+    public KeyRing ring() throws IOException {
+        return new KeyRing(() -> {
+            List<OrganizationKeys> all = new ArrayList<>(List.of(read()));
+            for (Map<Use, byte[]> later : later()) {
+                if (later.keySet().containsAll(Set.of(Use.APPROVAL, Use.SEAL, Use.WRAPPING))) {
+                    all.add(
+                            0,
+                            new OrganizationKeys(
+                                    ed25519.signingKey(later.get(Use.APPROVAL)),
+                                    ed25519.signingKey(later.get(Use.SEAL)),
+                                    WrappingKey.of(later.get(Use.WRAPPING))));
+                }
+            }
+            return List.copyOf(all);
+        });
+    }
+
+    /** The recovery keys of all generations, if this is the offline directory. */
+    public List<SigningKey> recoveryKeys() throws IOException {
+        List<SigningKey> keys = new ArrayList<>();
+        if (Files.exists(file(Use.RECOVERY))) {
+            keys.add(ed25519.signingKey(secret(Use.RECOVERY)));
+        }
+        later().stream()
+                .filter(later -> later.containsKey(Use.RECOVERY))
+                .forEach(later -> keys.add(ed25519.signingKey(later.get(Use.RECOVERY))));
+        return keys;
+    }
+
+    /** The 32 private bytes of the first key for a use. */
     public byte[] secret(Use use) throws IOException {
-        Path file = file(use);
+        return read(file(use), tree -> secret(use, tree));
+    }
+
+    private byte[] secret(Use use, Object tree) {
+        Fields fields = Fields.of(tree);
+        fields.constant("v", 1L);
+        fields.constant("use", use.wire());
+        fields.constant("algorithm", use.algorithm());
+        byte[] secret = fields.value("private", Base64Url::decode);
+        fields.constant("public", publicKey(use, secret).base64());
+        fields.end();
+        return secret;
+    }
+
+    private static <T> T read(Path file, Function<Object, T> reader) throws IOException {
         PrivateFiles.requirePrivate(file);
         try {
-            Fields fields = Fields.of(StrictJson.read(Files.readAllBytes(file), JsonLimits.ofBytes(4_096)));
-            fields.constant("v", 1L);
-            fields.constant("use", use.wire());
-            fields.constant("algorithm", use.algorithm());
-            byte[] secret = fields.value("private", Base64Url::decode);
-            fields.constant("public", publicKey(use, secret).base64());
-            fields.end();
-            return secret;
+            return reader.apply(StrictJson.read(Files.readAllBytes(file), LIMITS));
         } catch (MalformedException | MalformedJsonException e) {
             throw new MalformedException("", "the key file " + file + " is malformed: " + e.getMessage());
         }
+    }
+
+    private List<Map<Use, byte[]>> later() throws IOException {
+        Path file = directory.resolve(LATER);
+        return Files.notExists(file)
+                ? List.of()
+                : read(file, tree -> Fields.of(tree).list("generations", this::generation));
+    }
+
+    private Map<Use, byte[]> generation(Object tree) {
+        Fields fields = Fields.of(tree);
+        Map<Use, byte[]> secrets = new EnumMap<>(Use.class);
+        Stream.of(Use.values())
+                .filter(use -> fields.has(use.wire()))
+                .forEach(use -> secrets.put(use, secret(use, fields.raw(use.wire()))));
+        fields.end();
+        return secrets;
+    }
+
+    /** The file is replaced whole or not at all. */
+    private List<PublicKey> addLater(List<Use> uses) throws IOException {
+        Map<Use, byte[]> fresh = new EnumMap<>(Use.class);
+        uses.forEach(use -> fresh.put(use, Ed25519.newSeed()));
+        List<Object> generations = Stream.concat(later().stream(), Stream.of(fresh))
+                .<Object>map(secrets -> secrets.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                each -> each.getKey().wire(), each -> tree(each.getKey(), each.getValue()))))
+                .toList();
+        Path draft = directory.resolve(LATER + ".new");
+        Files.deleteIfExists(draft);
+        PrivateFiles.write(draft, CanonicalJson.bytes(Map.of("generations", generations)));
+        Files.move(
+                draft, directory.resolve(LATER), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        return uses.stream().map(use -> publicKey(use, fresh.get(use))).toList();
     }
 
     /** New keys beside old ones would be of no use, and nobody could tell them apart. */
@@ -101,16 +206,17 @@ public final class KeyDirectory {
 
     private PublicKey generate(Use use) throws IOException {
         byte[] secret = Ed25519.newSeed();
-        PublicKey publicKey = publicKey(use, secret);
-        PrivateFiles.write(
-                file(use),
-                CanonicalJson.bytes(Map.of(
-                        "v", 1L,
-                        "use", use.wire(),
-                        "algorithm", use.algorithm(),
-                        "private", Base64Url.encode(secret),
-                        "public", publicKey.base64())));
-        return publicKey;
+        PrivateFiles.write(file(use), CanonicalJson.bytes(tree(use, secret)));
+        return publicKey(use, secret);
+    }
+
+    private Map<String, Object> tree(Use use, byte[] secret) {
+        return Map.of(
+                "v", 1L,
+                "use", use.wire(),
+                "algorithm", use.algorithm(),
+                "private", Base64Url.encode(secret),
+                "public", publicKey(use, secret).base64());
     }
 
     private PublicKey publicKey(Use use, byte[] secret) {

@@ -3,6 +3,7 @@ package health.countersign.member.seal;
 import health.countersign.domain.Batch;
 import health.countersign.domain.BoundedMap;
 import health.countersign.domain.CardId;
+import health.countersign.domain.CardNumber;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.LaneOverlay;
 import health.countersign.domain.LaneState;
@@ -11,6 +12,7 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.TouchKey;
 import health.countersign.ledger.Draft;
 import health.countersign.ledger.Transaction;
+import health.countersign.member.store.Changes;
 import health.countersign.member.store.Lanes;
 import health.countersign.member.store.Lanes.Head;
 import health.countersign.member.store.Session;
@@ -111,7 +113,9 @@ final class AppliedLane {
         private final Map<ChangeId, Boolean> committed = BoundedMap.lru(MOST_ANSWERS);
         private final Map<Key, Optional<ChangeId>> current = BoundedMap.lru(MOST_ANSWERS);
         private final Map<CardId, Optional<Parties>> parties = BoundedMap.lru(MOST_ANSWERS);
+        private final Map<CardId, CardNumber> numbers = BoundedMap.lru(MOST_ANSWERS);
         private LaneState stored;
+        private Changes changes;
 
         Below(int lane, Head head) {
             this.lane = lane;
@@ -120,10 +124,12 @@ final class AppliedLane {
 
         <T> T in(Session session, Supplier<T> judging) {
             stored = new Lanes(session).state(lane);
+            changes = new Changes(session);
             try {
                 return judging.get();
             } finally {
                 stored = null;
+                changes = null;
             }
         }
 
@@ -140,6 +146,16 @@ final class AppliedLane {
         @Override
         public long seq() {
             return head.seq();
+        }
+
+        @Override
+        public long version() {
+            return 1;
+        }
+
+        @Override
+        public CardNumber next(CardId card) {
+            return numbers.computeIfAbsent(card, asked -> changes.next(card, head.seq()));
         }
 
         @Override

@@ -2,6 +2,7 @@ package health.countersign.member.store;
 
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.CardId;
+import health.countersign.domain.CardNumber;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.LedgerPosition;
@@ -59,6 +60,19 @@ public final class Changes {
                         card.value())
                 .forEach(each -> receipts.put(each.getKey(), each.getValue()));
         return receipts;
+    }
+
+    /** The number of the change that comes after all that a card has up to this place of its lane. */
+    public CardNumber next(CardId card, long seq) {
+        return session.one(
+                        "SELECT change_id, (SELECT COUNT(*) FROM changes WHERE card = ? AND seq <= ?) FROM changes"
+                                + " WHERE card = ? AND seq <= ? ORDER BY seq DESC, place DESC LIMIT 1",
+                        row -> new CardNumber(row.getLong(2) + 1, Optional.of(new ChangeId(row.getString(1)))),
+                        card.value(),
+                        seq,
+                        card.value(),
+                        seq)
+                .orElse(CardNumber.FIRST);
     }
 
     /** The history of a card, in the order of its lane. */

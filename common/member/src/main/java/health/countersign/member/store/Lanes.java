@@ -1,6 +1,7 @@
 package health.countersign.member.store;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.CardNumber;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.Parties;
@@ -60,6 +61,16 @@ public final class Lanes {
         @Override
         public long seq() {
             return applied.seq();
+        }
+
+        @Override
+        public long version() {
+            return 1;
+        }
+
+        @Override
+        public CardNumber next(CardId card) {
+            return new Changes(session).next(card, applied.seq());
         }
 
         @Override

@@ -1,6 +1,7 @@
 package health.countersign.platform.log;
 
 import health.countersign.domain.Event;
+import health.countersign.domain.Event.AmendmentSigned;
 import health.countersign.domain.Event.ApprovalGiven;
 import health.countersign.domain.Event.ApprovalRefused;
 import health.countersign.domain.Event.BatchCommitted;
@@ -9,6 +10,8 @@ import health.countersign.domain.Event.BatchObjected;
 import health.countersign.domain.Event.BatchSealed;
 import health.countersign.domain.Event.ChangeCommitted;
 import health.countersign.domain.Event.ContentGiven;
+import health.countersign.domain.Event.EpochAsked;
+import health.countersign.domain.Event.EpochEntered;
 import health.countersign.domain.Event.KeysAsked;
 import health.countersign.domain.Event.KeysGiven;
 import health.countersign.domain.Event.ProposalEndorsed;
@@ -31,11 +34,11 @@ public enum Topic {
     ANSWERS("answers", Keep.FOR_A_WHILE),
     /** Batches, drafted and assembled. */
     BATCHES("batches", Keep.FOR_A_WHILE),
-    /** Seals, given and objected. */
+    /** Seals, given and objected, and requests for an epoch. */
     SEALS("seals", Keep.FOR_A_WHILE),
     /** What became of each change, naming its evidence. */
     OUTCOMES("outcomes", Keep.FOR_A_WHILE),
-    /** Versions of the consortium document. */
+    /** Amendments with their signatures, and who has seen their epochs; all in the first partition. */
     CONSORTIUM("consortium", Keep.FOREVER),
     /** Reserved: what is kept for ever cannot be erased. Readers that lack keys get them in {@link #KEYS}. */
     WRAPS("wraps", Keep.FOREVER),
@@ -83,7 +86,8 @@ public enum Topic {
             case PROPOSALS -> Set.of(ProposalSubmitted.class);
             case ANSWERS -> Set.of(ApprovalGiven.class, ApprovalRefused.class, Ticked.class);
             case BATCHES -> Set.of(BatchDrafted.class, TransactionAssembled.class);
-            case SEALS -> Set.of(BatchSealed.class, BatchObjected.class);
+            case SEALS -> Set.of(BatchSealed.class, BatchObjected.class, EpochAsked.class);
+            case CONSORTIUM -> Set.of(AmendmentSigned.class, EpochEntered.class);
             case OUTCOMES ->
                 Set.of(
                         TimeAsked.class,
@@ -94,7 +98,7 @@ public enum Topic {
                         ProposalExpired.class,
                         TransactionRefused.class);
             case KEYS -> Set.of(KeysAsked.class, KeysGiven.class, ContentGiven.class);
-            case CONSORTIUM, WRAPS, DEAD_LETTERS, SUBSCRIPTIONS -> Set.of();
+            case WRAPS, DEAD_LETTERS, SUBSCRIPTIONS -> Set.of();
         };
     }
 

@@ -1,5 +1,6 @@
 package health.countersign.platform.log;
 
+import health.countersign.domain.Amendment;
 import health.countersign.domain.Answer;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
@@ -9,23 +10,32 @@ import health.countersign.domain.BatchPosition;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Consortium;
+import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.ContentReference;
 import health.countersign.domain.Digest;
+import health.countersign.domain.EpochWitness;
 import health.countersign.domain.Event;
 import health.countersign.domain.Finding;
+import health.countersign.domain.Form;
 import health.countersign.domain.Header;
 import health.countersign.domain.KeyId;
 import health.countersign.domain.KeyRequest;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.Nonce;
 import health.countersign.domain.Objection;
+import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
+import health.countersign.domain.PolicyText;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.PublicKey;
 import health.countersign.domain.Rejection;
+import health.countersign.domain.Role;
 import health.countersign.domain.Seal;
 import health.countersign.domain.Section;
+import health.countersign.domain.SectionTerms;
 import health.countersign.domain.Signature;
 import health.countersign.domain.Subject;
 import health.countersign.domain.Touch;
@@ -35,7 +45,10 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Events for tests: some that carry a card and a number, so that they can be followed, and one of each kind. */
 final class SampleEvents {
@@ -99,7 +112,35 @@ final class SampleEvents {
                 new Event.KeysAsked(
                         new KeyRequest(LAPTOP, card(7), Section.MEDICAL, CLINIC, List.of(CHANGE), 1, signature(7))),
                 new Event.KeysGiven(wrap(), wrap()),
-                new Event.ContentGiven(CHANGE, bytes(1, 2, 255)));
+                new Event.ContentGiven(CHANGE, bytes(1, 2, 255)),
+                new Event.AmendmentSigned(amendment()),
+                new Event.EpochAsked(amendment()),
+                new Event.EpochEntered(new EpochWitness(2, new Digest("77".repeat(32)), CLINIC, signature(8))));
+    }
+
+    private static Amendment amendment() {
+        List<PublicKey> keys = Stream.of("A", "B", "C", "D")
+                .map(first -> new PublicKey(first + "A".repeat(42)))
+                .toList();
+        Organization clinic = new Organization(
+                CLINIC,
+                "Clinic",
+                Set.of(new Role("medical")),
+                new Organization.Keys(keys.get(0), keys.get(1), keys.get(2), keys.get(3)));
+        ConsortiumDocument next = new ConsortiumDocument(
+                new ConsortiumVersion("laptop", 2),
+                Optional.of(new Digest("88".repeat(32))),
+                4,
+                List.of(clinic),
+                Map.of(Section.BILLING, new SectionTerms(Set.of(), Set.of(), PolicyText.parse("clinic"))),
+                PolicyText.parse("clinic"),
+                "embedded");
+        return new Amendment(
+                next,
+                Optional.empty(),
+                Form.known(),
+                List.of(),
+                List.of(new Consortium.MemberSignature(CLINIC, signature(9))));
     }
 
     private static Header header() {

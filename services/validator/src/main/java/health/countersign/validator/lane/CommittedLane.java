@@ -1,6 +1,7 @@
 package health.countersign.validator.lane;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.CardNumber;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Fields;
 import health.countersign.domain.Header;
@@ -144,6 +145,16 @@ final class CommittedLane implements LaneState {
     @Override
     public long seq() {
         return seq;
+    }
+
+    @Override
+    public long version() {
+        return 1;
+    }
+
+    @Override
+    public CardNumber next(CardId card) {
+        return ledger.next(card);
     }
 
     @Override

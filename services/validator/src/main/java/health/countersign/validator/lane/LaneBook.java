@@ -5,6 +5,7 @@ import health.countersign.domain.BatchPosition;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ApprovalGiven;
 import health.countersign.domain.Event.ApprovalRefused;
@@ -66,7 +67,7 @@ public final class LaneBook {
         Waiting waiting = new Waiting(table);
         CommittedLane ledger = new CommittedLane(table, changes, truth, lane, laneId);
         parts = new Parts(
-                new BatchCheck(document, verifier),
+                new BatchCheck(Epoch.first(document), verifier),
                 changes,
                 waiting,
                 ledger,

@@ -1,6 +1,7 @@
 package health.countersign.validator.writer;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.CardNumber;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.LaneOverlay;
 import health.countersign.domain.LaneState;
@@ -42,6 +43,16 @@ final class JudgedLane implements LaneState {
     @Override
     public synchronized long seq() {
         return state.seq();
+    }
+
+    @Override
+    public synchronized long version() {
+        return state.version();
+    }
+
+    @Override
+    public synchronized CardNumber next(CardId card) {
+        return state.next(card);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package health.countersign.validator.writer;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.CardNumber;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.LaneState;
@@ -111,6 +112,16 @@ final class LaneSnapshot implements LaneState {
     }
 
     @Override
+    public long version() {
+        return 1;
+    }
+
+    @Override
+    public CardNumber next(CardId card) {
+        return next(lanes.get(key("next", card.value())));
+    }
+
+    @Override
     public boolean committed(ChangeId change) {
         return lanes.get(key("committed", change.hex())).isPresent();
     }
@@ -128,5 +139,11 @@ final class LaneSnapshot implements LaneState {
                         : Parties.of(Arrays.stream(listed.split(" ", -1))
                                 .map(OrganizationId::new)
                                 .toList()));
+    }
+
+    private static CardNumber next(Optional<String> stored) {
+        return stored.map(text -> text.split(" ", 2))
+                .map(words -> new CardNumber(Long.parseLong(words[0]), Optional.of(new ChangeId(words[1]))))
+                .orElse(CardNumber.FIRST);
     }
 }

@@ -8,6 +8,7 @@ import health.countersign.domain.BatchCheck;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Decision;
 import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ApprovalGiven;
 import health.countersign.domain.Event.ApprovalRefused;
@@ -38,7 +39,7 @@ final class Oracle {
 
     Oracle(Story story) {
         this.story = story;
-        this.check = new BatchCheck(story.lane.members.document(), Members.ED25519);
+        this.check = new BatchCheck(Epoch.first(story.lane.members.document()), Members.ED25519);
         story.committed.forEach(batch -> batch.changes().forEach(change -> committed.add(change.id())));
         story.lane
                 .said(ProposalEndorsed.class)
@@ -53,7 +54,7 @@ final class Oracle {
 
     /** Members who know the ledger alone find nothing wrong with this batch. */
     static void assertSealable(Lane lane, List<Batch> committed, Batch batch) {
-        BatchCheck check = new BatchCheck(lane.members.document(), Members.ED25519);
+        BatchCheck check = new BatchCheck(Epoch.first(lane.members.document()), Members.ED25519);
         LaneOverlay state =
                 state(lane, check, committed.subList(0, (int) lane.book.ledger().seq()));
         assertThat(check.violations(batch, state)).isEmpty();

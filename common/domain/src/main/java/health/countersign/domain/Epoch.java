@@ -1,0 +1,182 @@
+package health.countersign.domain;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** One version of a consortium, with all versions before it: by what a part of a lane is judged. Immutable. */
+public final class Epoch {
+    private final ConsortiumDocument document;
+    private final Optional<LedgerChain> chain;
+    private final List<Epoch> earlier;
+    private final Optional<Amendment> amendment;
+    private final Parties founders;
+
+    private Epoch(
+            ConsortiumDocument document,
+            Optional<LedgerChain> chain,
+            List<Epoch> earlier,
+            Optional<Amendment> amendment) {
+        this.document = document;
+        this.chain = chain;
+        this.earlier = List.copyOf(earlier);
+        this.amendment = amendment;
+        this.founders = earlier.isEmpty() ? Parties.of(ids(document)) : earlier.get(0).founders;
+    }
+
+    /** The consortium as it was founded. */
+    public static Epoch first(Consortium consortium) {
+        return new Epoch(consortium.document(), consortium.chain(), List.of(), Optional.empty());
+    }
+
+    /** The same where the ledger's chain does not matter. */
+    public static Epoch first(ConsortiumDocument document) {
+        return new Epoch(document, Optional.empty(), List.of(), Optional.empty());
+    }
+
+    /** What an amendment makes of it; whether that counts is for the caller to know. */
+    public Epoch next(Amendment next) {
+        return new Epoch(next.document(), next.chain(), all(), Optional.of(next));
+    }
+
+    public ConsortiumDocument document() {
+        return document;
+    }
+
+    public long version() {
+        return document.version().version();
+    }
+
+    /** By whose validators the lanes are committed; nothing for a ledger that proves no commits. */
+    public Optional<LedgerChain> chain() {
+        return chain;
+    }
+
+    /** By what it came; nothing for the first. */
+    public Optional<Amendment> amendment() {
+        return amendment;
+    }
+
+    /** All amendments since the founding, in their order. */
+    public List<Amendment> amendments() {
+        return all().stream().flatMap(epoch -> epoch.amendment.stream()).toList();
+    }
+
+    /** All from the first to this one. */
+    public List<Epoch> all() {
+        return Stream.concat(earlier.stream(), Stream.of(this)).toList();
+    }
+
+    /** This one or an earlier one, under which something was made. */
+    public Optional<Epoch> at(ConsortiumVersion made) {
+        return made.equals(document.version())
+                ? Optional.of(this)
+                : earlier.stream()
+                        .filter(epoch -> epoch.document.version().equals(made))
+                        .findFirst();
+    }
+
+    /** The names of the forms that may be written. */
+    public List<String> forms() {
+        return amendment.map(Amendment::forms).orElse(List.of());
+    }
+
+    public boolean allows(Form form) {
+        return forms().contains(form.wire());
+    }
+
+    /** Its members, ascending. */
+    public List<OrganizationId> members() {
+        return ids(document);
+    }
+
+    /** An organization as it is, or as it was when it was last a member. */
+    public Optional<Organization> everMember(OrganizationId id) {
+        Optional<Organization> found = document.organization(id);
+        for (int i = earlier.size() - 1; i >= 0 && found.isEmpty(); i--) {
+            found = earlier.get(i).document.organization(id);
+        }
+        return found;
+    }
+
+    /** The parties of a card that is opened for all who are members. */
+    public Parties everybody() {
+        return members().stream().allMatch(founders::include) ? Parties.ALL : Parties.of(members());
+    }
+
+    /** The same parties by name: where none are listed, they are the founders, whoever has joined since. */
+    public Parties named(Parties parties) {
+        return parties.listed().isPresent() ? parties : founders;
+    }
+
+    /** Whether a card of these parties names an organization, which may have left since. */
+    public boolean names(Parties parties, OrganizationId organization) {
+        return named(parties).include(organization);
+    }
+
+    /** Those of these parties that are members, ascending. */
+    public List<OrganizationId> members(Parties parties) {
+        return members().stream().filter(named(parties)::include).toList();
+    }
+
+    /** The members among these parties that read a section, ascending. */
+    public List<OrganizationId> readers(Section section, Parties parties) {
+        return document.readers(section, named(parties));
+    }
+
+    /**
+     * Who must approve a change of this section by this author on a card of these parties.
+     *
+     * @throws UnsatisfiablePolicyException if they cannot, or could without anybody who reads the section
+     */
+    public ResolvedPolicy resolve(Section section, Parties parties, OrganizationId author) {
+        return document.resolve(section, named(parties), author);
+    }
+
+    /** Whether the parties of a card can approve what this author writes into a section. */
+    public boolean canApprove(Section section, Parties parties, OrganizationId author) {
+        try {
+            resolve(section, parties, author);
+            return true;
+        } catch (UnsatisfiablePolicyException nobodyCan) {
+            return false;
+        }
+    }
+
+    /** Whether some party of a card may write a section, and the others can approve that. */
+    public boolean canBeWritten(Section section, Parties parties) {
+        return members(parties).stream()
+                .anyMatch(author -> document.writes(author, section) && canApprove(section, parties, author));
+    }
+
+    /**
+     * Whether amendments since a header was made keep it from going on: its author has another key or may not write any
+     * more, the policy is another or cannot be satisfied any more, or a party reads the section that did not, or no
+     * longer.
+     */
+    public boolean outdates(Header header) {
+        return at(header.consortium())
+                .filter(made -> made.version() < version())
+                .filter(made -> !approvalKey(header.author()).equals(made.approvalKey(header.author()))
+                        || !document.writes(header.author(), header.section())
+                        || !policy(header.section()).equals(made.policy(header.section()))
+                        || !canApprove(header.section(), header.parties(), header.author())
+                        || members(header.parties()).stream()
+                                .anyMatch(party -> document.reads(party, header.section())
+                                        != made.document.reads(party, header.section())))
+                .isPresent();
+    }
+
+    /** With what a member signs proposals and answers; nothing for who is none. */
+    public Optional<PublicKey> approvalKey(OrganizationId organization) {
+        return document.organization(organization).map(member -> member.keys().approval());
+    }
+
+    private Optional<EndorsementPolicy> policy(Section section) {
+        return document.terms(section).map(SectionTerms::policy);
+    }
+
+    private static List<OrganizationId> ids(ConsortiumDocument document) {
+        return document.organizations().stream().map(Organization::id).toList();
+    }
+}

@@ -1,0 +1,145 @@
+package health.countersign.ledger;
+
+import health.countersign.domain.Amendment;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Digest;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.EpochWitness;
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.AmendmentSigned;
+import health.countersign.domain.Event.EpochEntered;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SignatureVerifier;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What the topic of amendments says: who has signed which, and who has seen which lane enter it. It keeps only what
+ * verifies. For any thread.
+ */
+public final class Ballots {
+    /** Whoever drafts more that do not count, loses the oldest. */
+    private static final int MOST_OPEN = 16;
+
+    private final Epoch first;
+    private final SignatureVerifier verifier;
+    private final Map<Digest, Epoch> byDocument = new HashMap<>();
+    private final Map<Digest, Ballot> ballots = new LinkedHashMap<>();
+    private final Map<Digest, Map<Integer, Set<OrganizationId>>> witnesses = new HashMap<>();
+
+    public Ballots(Epoch first, SignatureVerifier verifier) {
+        this.first = first;
+        this.verifier = verifier;
+        byDocument.put(first.document().hash(), first);
+    }
+
+    /** The ledger holds these epochs, whatever the topic says. */
+    public synchronized void know(Epoch latest) {
+        latest.all().forEach(epoch -> byDocument.put(epoch.document().hash(), epoch));
+    }
+
+    /** Hears an event of the topic, in its order. */
+    public synchronized void hear(Event event) {
+        if (event instanceof AmendmentSigned signed) {
+            with(signed.amendment()).ifPresent(this::keep);
+        } else if (event instanceof EpochEntered entered) {
+            hear(entered.witness());
+        }
+    }
+
+    /** Where an amendment would stand together with what was heard; nothing if it is flawed or no member signed. */
+    public synchronized Optional<Ballot> with(Amendment amendment) {
+        Ballot known = ballots.get(amendment.fingerprint());
+        Amendment all =
+                known == null ? amendment : amendment.and(known.amendment().signatures());
+        return before(amendment)
+                .filter(before -> AmendmentForm.flaw(before, amendment).isEmpty())
+                .map(before -> Tally.of(before, all, verifier))
+                .filter(this::isSignedByMember);
+    }
+
+    /** Anybody can make a new key and sign with it. */
+    private boolean isSignedByMember(Ballot ballot) {
+        Amendment amendment = ballot.amendment();
+        ConsortiumDocument old = before(amendment).orElseThrow().document();
+        byte[] bytes = amendment.signedBytes();
+        return amendment.signatures().stream()
+                .anyMatch(each -> old.organization(each.organization())
+                        .filter(member -> verifier.verifies(member.keys().recovery(), bytes, each.signature()))
+                        .isPresent());
+    }
+
+    private Optional<Epoch> before(Amendment amendment) {
+        return amendment.document().previous().map(byDocument::get);
+    }
+
+    private void keep(Ballot ballot) {
+        Amendment amendment = ballot.amendment();
+        Epoch before = before(amendment).orElseThrow();
+        ballots.put(amendment.fingerprint(), ballot);
+        if (ballot.counts()) {
+            byDocument.putIfAbsent(amendment.document().hash(), before.next(amendment));
+        }
+        List<Ballot> open =
+                after(before).stream().filter(each -> !each.counts()).toList();
+        if (open.size() > MOST_OPEN) {
+            ballots.remove(open.get(0).amendment().fingerprint());
+        }
+    }
+
+    private void hear(EpochWitness witness) {
+        boolean genuine = witness.lane() < first.document().lanes()
+                && find(witness.amendment())
+                        .filter(Ballot::counts)
+                        .flatMap(ballot -> ballot.amendment().document().organization(witness.organization()))
+                        .filter(member ->
+                                verifier.verifies(member.keys().approval(), witness.signedBytes(), witness.signature()))
+                        .isPresent();
+        if (genuine) {
+            witnesses
+                    .computeIfAbsent(witness.amendment(), amendment -> new HashMap<>())
+                    .computeIfAbsent(witness.lane(), lane -> new TreeSet<>())
+                    .add(witness.organization());
+        }
+    }
+
+    public synchronized Optional<Ballot> find(Digest fingerprint) {
+        return Optional.ofNullable(ballots.get(fingerprint));
+    }
+
+    /** The amendments that could follow an epoch, in the order in which they were first heard. */
+    public synchronized List<Ballot> after(Epoch epoch) {
+        Optional<Digest> hash = Optional.of(epoch.document().hash());
+        return ballots.values().stream()
+                .filter(ballot -> ballot.amendment().document().previous().equals(hash))
+                .toList();
+    }
+
+    /** Who has said that it saw a lane enter the epoch of an amendment, ascending. */
+    public synchronized List<OrganizationId> witnesses(Digest amendment, int lane) {
+        return List.copyOf(witnesses.getOrDefault(amendment, Map.of()).getOrDefault(lane, Set.of()));
+    }
+
+    /** The epoch that lane 0 is in, by what members say. Where they differ, most of them are right. */
+    public synchronized Epoch witnessed() {
+        Epoch epoch = first;
+        for (Optional<Amendment> next = witnessedAfter(epoch); next.isPresent(); next = witnessedAfter(epoch)) {
+            epoch = epoch.next(next.get());
+        }
+        return epoch;
+    }
+
+    private Optional<Amendment> witnessedAfter(Epoch epoch) {
+        return after(epoch).stream()
+                .map(Ballot::amendment)
+                .filter(amendment -> !witnesses(amendment.fingerprint(), 0).isEmpty())
+                .max(Comparator.comparing(
+                        amendment -> witnesses(amendment.fingerprint(), 0).size()));
+    }
+}

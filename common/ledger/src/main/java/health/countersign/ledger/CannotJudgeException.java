@@ -1,0 +1,31 @@
+package health.countersign.ledger;
+
+/** This program cannot say what a transaction means; its lane must not go on without it. */
+public final class CannotJudgeException extends IllegalStateException {
+    private static final long serialVersionUID = 1L;
+
+    private final boolean early;
+
+    private CannotJudgeException(LedgerViolation reason) {
+        super(reason.sentence());
+        this.early = reason.equals(LedgerViolation.EPOCH_EARLY);
+    }
+
+    static CannotJudgeException early() {
+        return new CannotJudgeException(LedgerViolation.EPOCH_EARLY);
+    }
+
+    static CannotJudgeException unknownForm() {
+        return new CannotJudgeException(LedgerViolation.UNKNOWN_FORM);
+    }
+
+    /** Whether it can once it has read more of lane 0; otherwise only a later version of the program can. */
+    public boolean isEarly() {
+        return early;
+    }
+
+    /** What is reported by whoever has read all of lane 0. */
+    public LedgerViolation violation() {
+        return early ? LedgerViolation.EPOCH_EARLY : LedgerViolation.UNKNOWN_FORM;
+    }
+}
