@@ -1,0 +1,103 @@
+package health.countersign.ledger;
+
+import health.countersign.domain.Amendment;
+import health.countersign.domain.Answer.Refusal;
+import health.countersign.domain.Batch;
+import health.countersign.domain.CardNumber;
+import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Form;
+import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.LaneState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A lane of a {@link LaptopConsortium} that grows through epochs. Its members seal whatever they are given. */
+public final class LaptopLane {
+    private final List<Transaction> transactions = new ArrayList<>();
+    private final LaneOverlay state;
+    private LaptopEpoch epoch;
+
+    /** Only the genesis. */
+    public LaptopLane(LaptopEpoch first, int lane) {
+        this.epoch = first;
+        this.state = LaneOverlay.genesis(lane, first.consortium().lanes().get(lane));
+        transactions.add(first.laptop().genesis(lane));
+    }
+
+    /** In which the next transaction is made. */
+    public LaptopEpoch epoch() {
+        return epoch;
+    }
+
+    /** What it is if every change in it stands. */
+    public LaneState state() {
+        return state;
+    }
+
+    /** From the genesis on. */
+    public List<Transaction> transactions() {
+        return List.copyOf(transactions);
+    }
+
+    /** The next batch, with numbers where they are in force; the lane stays as it is. */
+    public Batch batch(EndorsedChange... changes) {
+        LaneOverlay after = new LaneOverlay(state);
+        List<CardNumber> numbers = new ArrayList<>();
+        for (EndorsedChange change : changes) {
+            numbers.add(after.next(change.header().card()));
+            after.apply(change.proposal());
+        }
+        return batch(List.of(changes), List.of(), epoch.epoch().allows(Form.NUMBERS) ? numbers : List.of(), null);
+    }
+
+    /**
+     * The next batch with just what is given.
+     *
+     * @param amendment null for none
+     */
+    public Batch batch(
+            List<EndorsedChange> changes, List<Refusal> late, List<CardNumber> numbers, Amendment amendment) {
+        return new Batch(
+                epoch.epoch().document().version(),
+                state.lane(),
+                state.seq() + 1,
+                state.head(),
+                1,
+                changes,
+                late,
+                numbers,
+                Optional.ofNullable(amendment));
+    }
+
+    /** Goes on with a batch of these changes. */
+    public LaptopLane add(EndorsedChange... changes) {
+        return add(batch(changes));
+    }
+
+    /** Goes on with the epoch of each amendment. */
+    public LaptopLane enter(Amendment... amendments) {
+        for (Amendment amendment : amendments) {
+            add(Batch.epoch(epoch.epoch().document().version(), state, 1, amendment));
+        }
+        return this;
+    }
+
+    /** Goes on with a batch, as if all of it stood. */
+    public LaptopLane add(Batch batch) {
+        add(epoch.seal(epoch.draft(batch)));
+        batch.changes().forEach(change -> state.apply(change.proposal()));
+        batch.amendment().ifPresent(amendment -> {
+            epoch = epoch.next(amendment);
+            state.enter(amendment.version());
+        });
+        return this;
+    }
+
+    /** Goes on with a transaction, as if nothing of it stood. */
+    public LaptopLane add(Transaction transaction) {
+        transactions.add(transaction);
+        state.advance(transaction.id());
+        return this;
+    }
+}
