@@ -60,7 +60,7 @@ class LauncherIT {
         try (BufferedReader log = log(service)) {
             JsonObject serves = new JsonObject(log.readLine());
             assertThat(serves.getString("message")).isEqualTo("listening for health checks and metrics");
-            assertThat(serves.getString("routes")).isEqualTo("GET /livez, GET /metrics, GET /readyz");
+            assertThat(serves.getString("routes")).isEqualTo("GET /livez, GET /metrics, GET /readyz, GET /version");
             JsonObject started = new JsonObject(log.readLine());
             assertThat(started.getString("message")).isEqualTo("started");
             assertThat(started.getString("service")).isEqualTo("toy");

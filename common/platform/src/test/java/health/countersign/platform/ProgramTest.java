@@ -3,11 +3,13 @@ package health.countersign.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import health.countersign.domain.Form;
 import health.countersign.platform.operations.LogSettings;
 import health.countersign.platform.operations.ManagementSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -54,6 +56,9 @@ class ProgramTest {
                 .isEqualTo("{\"status\":\"up\",\"checks\":"
                         + "{\"issuers\":\"up\",\"ledger\":\"up\",\"log\":\"up\",\"running\":\"up\",\"store\":\"up\"}}");
         assertThat(get(program, "/metrics").body()).contains("countersign_toys_total 1.0", "jvm_memory_used_bytes");
+        JsonObject version = new JsonObject(get(program, "/version").body());
+        assertThat(version.getString("version")).isNotBlank();
+        assertThat(version.getJsonArray("forms")).containsExactlyElementsOf(Form.known());
         assertThat(get(program, "/elsewhere").statusCode()).isEqualTo(404);
 
         storeUp.set(false);

@@ -59,7 +59,8 @@ public record AccessPlan(List<Grant> grants, String application) {
     /** Topics that this part reads. */
     public static Set<Topic> reads(Part part) {
         return switch (part) {
-            case MEMBER -> EnumSet.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.OUTCOMES, Topic.KEYS);
+            case MEMBER ->
+                EnumSet.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.OUTCOMES, Topic.CONSORTIUM, Topic.KEYS);
             case VALIDATOR -> EnumSet.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.SEALS, Topic.OUTCOMES);
             case NOTIFICATION ->
                 EnumSet.of(
@@ -68,6 +69,7 @@ public record AccessPlan(List<Grant> grants, String application) {
                         Topic.BATCHES,
                         Topic.SEALS,
                         Topic.OUTCOMES,
+                        Topic.CONSORTIUM,
                         Topic.SUBSCRIPTIONS);
             case OPERATOR, BROKER -> EnumSet.allOf(Topic.class);
         };
@@ -76,7 +78,9 @@ public record AccessPlan(List<Grant> grants, String application) {
     /** Topics that this part writes; what members write no validator writes, but for the dead letters. */
     public static Set<Topic> writes(Part part) {
         return switch (part) {
-            case MEMBER -> EnumSet.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.SEALS, Topic.KEYS, Topic.DEAD_LETTERS);
+            case MEMBER ->
+                EnumSet.of(
+                        Topic.PROPOSALS, Topic.ANSWERS, Topic.SEALS, Topic.CONSORTIUM, Topic.KEYS, Topic.DEAD_LETTERS);
             case VALIDATOR -> EnumSet.of(Topic.BATCHES, Topic.OUTCOMES, Topic.DEAD_LETTERS);
             case NOTIFICATION -> EnumSet.of(Topic.SUBSCRIPTIONS);
             case OPERATOR, BROKER -> EnumSet.allOf(Topic.class);

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaFuture;
@@ -89,10 +90,18 @@ public final class AccessRights {
      * @return what differed before
      */
     public static Future<Difference> apply(Vertx vertx, KafkaSettings operator, AccessPlan plan, Set<String> restored) {
+        return with(vertx, operator, rights -> rights.apply(plan, restored));
+    }
+
+    /** What brokers know now. */
+    public static Future<GivenRights> given(Vertx vertx, KafkaSettings operator) {
+        return with(vertx, operator, rights -> rights.known().map(GivenRights::new));
+    }
+
+    private static <T> Future<T> with(Vertx vertx, KafkaSettings operator, Function<AccessRights, Future<T>> work) {
         Context context = vertx.getOrCreateContext();
         return vertx.executeBlocking(() -> Admin.create(operator.common()))
-                .compose(admin -> new AccessRights(admin, context)
-                        .apply(plan, restored)
+                .compose(admin -> work.apply(new AccessRights(admin, context))
                         .eventually(() -> vertx.executeBlocking(() -> {
                             admin.close();
                             return null;
@@ -100,10 +109,13 @@ public final class AccessRights {
     }
 
     private Future<Difference> apply(AccessPlan plan, Set<String> restored) {
-        return future(admin.describeAcls(AclBindingFilter.ANY).values())
-                .map(known -> Difference.of(plan, known, restored))
+        return known().map(known -> Difference.of(plan, known, restored))
                 .compose(difference ->
                         add(difference).compose(v -> remove(difference)).map(difference));
+    }
+
+    private Future<Collection<AclBinding>> known() {
+        return future(admin.describeAcls(AclBindingFilter.ANY).values());
     }
 
     private Future<Void> add(Difference difference) {

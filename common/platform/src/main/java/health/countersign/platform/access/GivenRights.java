@@ -1,15 +1,19 @@
 package health.countersign.platform.access;
 
+import health.countersign.platform.log.Topic;
 import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.ResourcePattern;
 
 /** What was given before, as far as the rights that brokers know now tell it. */
-final class GivenRights {
+public final class GivenRights {
     private final Set<String> principals;
     private final Set<ResourcePattern> resources;
+    private final Set<String> amending;
 
     GivenRights(Collection<AclBinding> known) {
         Set<AclBinding> ours = known.stream()
@@ -17,7 +21,35 @@ final class GivenRights {
                 .collect(Collectors.toSet());
         this.principals =
                 ours.stream().map(binding -> binding.entry().principal()).collect(Collectors.toSet());
-        this.resources = ours.stream().map(GivenRights::ofAnybody).collect(Collectors.toSet());
+        this.resources = ours.stream()
+                .filter(binding -> !isReservation(binding))
+                .map(GivenRights::ofAnybody)
+                .collect(Collectors.toSet());
+        this.amending = ours.stream()
+                .filter(binding -> isOfAmendments(binding) && binding.entry().operation() == AclOperation.WRITE)
+                .filter(binding -> binding.entry().permissionType() == AclPermissionType.ALLOW)
+                .map(GivenRights::organization)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** While the topic of amendments was only reserved, everybody was allowed to describe it, and no more. */
+    private static boolean isReservation(AclBinding binding) {
+        AclOperation operation = binding.entry().operation();
+        return isOfAmendments(binding) && operation != AclOperation.READ && operation != AclOperation.WRITE;
+    }
+
+    private static boolean isOfAmendments(AclBinding binding) {
+        return binding.pattern().name().equals(Topic.CONSORTIUM.wire());
+    }
+
+    /** Whether brokers know any right of this organization. */
+    public boolean knows(String organization) {
+        return AccessPlan.ofOrganization(organization).map(Principal::kafka).anyMatch(principals::contains);
+    }
+
+    /** The organizations that may write amendments: they were taken for members when rights were last given. */
+    public Set<String> members() {
+        return amending;
     }
 
     /**

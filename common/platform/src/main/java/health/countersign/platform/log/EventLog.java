@@ -18,6 +18,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.acl.AclOperation;
 
 /** The log that all organizations share: append to it, consume it with a group, or read it alone. */
 public final class EventLog {
@@ -160,7 +161,12 @@ public final class EventLog {
 
     /** Whether this topic is there and may be read and written; fails if brokers do not say. */
     public Future<Boolean> usable(Topic topic) {
-        return Topics.usable(vertx, settings, topic);
+        return Topics.allows(vertx, settings, topic, Set.of(AclOperation.READ, AclOperation.WRITE));
+    }
+
+    /** The same for who only reads. */
+    public Future<Boolean> readable(Topic topic) {
+        return Topics.allows(vertx, settings, topic, Set.of(AclOperation.READ));
     }
 
     /** The first offset of each of these lanes that the log took later than this, or its end if there is none. */

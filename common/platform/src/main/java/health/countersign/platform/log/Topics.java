@@ -41,7 +41,6 @@ import org.slf4j.LoggerFactory;
 public final class Topics {
     private static final int SETTLE_ROUNDS = 150;
     private static final long SETTLE_MILLIS = 200;
-    private static final Set<AclOperation> READ_AND_WRITE = Set.of(AclOperation.READ, AclOperation.WRITE);
     private static final Logger LOG = LoggerFactory.getLogger(Topics.class);
 
     private final Vertx vertx;
@@ -92,15 +91,15 @@ public final class Topics {
         });
     }
 
-    /** Whether this topic is there, and this client may read and write it. */
-    static Future<Boolean> usable(Vertx vertx, KafkaSettings settings, Topic topic) {
+    /** Whether this topic is there, and this client may do all this with it. */
+    static Future<Boolean> allows(Vertx vertx, KafkaSettings settings, Topic topic, Set<AclOperation> operations) {
         return vertx.executeBlocking(() -> Admin.create(settings.common())).compose(admin -> {
             Topics asked = new Topics(vertx, admin, List.of());
             DescribeTopicsOptions rights = new DescribeTopicsOptions().includeAuthorizedOperations(true);
             return asked.future(admin.describeTopics(List.of(topic.wire()), rights)
                             .topicNameValues()
                             .get(topic.wire()))
-                    .map(found -> found.authorizedOperations().containsAll(READ_AND_WRITE))
+                    .map(found -> found.authorizedOperations().containsAll(operations))
                     .recover(failure -> failure instanceof UnknownTopicOrPartitionException
                                     || failure instanceof AuthorizationException
                             ? Future.succeededFuture(false)

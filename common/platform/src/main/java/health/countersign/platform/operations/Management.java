@@ -1,5 +1,6 @@
 package health.countersign.platform.operations;
 
+import health.countersign.domain.Form;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code /livez}, {@code /readyz} and {@code /metrics} on a port of their own. */
+/** {@code /livez}, {@code /readyz}, {@code /metrics} and {@code /version} on a port of their own. */
 public final class Management {
     private static final Logger LOG = LoggerFactory.getLogger(Management.class);
     private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
@@ -37,6 +38,7 @@ public final class Management {
                 response -> health.look()
                         .onSuccess(looked -> response.putHeader("content-type", PROMETHEUS_TEXT)
                                 .end(metrics.scrape())));
+        endpoints.put("/version", response -> json(response, 200, version()));
         return vertx.createHttpServer()
                 .requestHandler(request -> serve(request, endpoints))
                 .listen(settings.port(), settings.host())
@@ -61,6 +63,14 @@ public final class Management {
                 .getOrDefault(
                         request.path(), unknown -> unknown.setStatusCode(404).end())
                 .handle(response);
+    }
+
+    /** Classes that are in no jar have no version. */
+    private static JsonObject version() {
+        String version = Management.class.getPackage().getImplementationVersion();
+        return new JsonObject()
+                .put("version", version == null ? "unknown" : version)
+                .put("forms", new JsonArray(Form.known()));
     }
 
     private static void ready(HttpServerResponse response, Health.Report report) {

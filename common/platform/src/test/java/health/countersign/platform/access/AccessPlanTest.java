@@ -29,6 +29,7 @@ class AccessPlanTest {
                         "countersign.proposals.v1",
                         "countersign.answers.v1",
                         "countersign.seals.v1",
+                        "countersign.consortium.v1",
                         "countersign.keys.v1",
                         "countersign.dead-letters.v1");
         assertThat(written("hospital-a.validator"))
@@ -132,6 +133,24 @@ class AccessPlanTest {
                 .isNotEmpty()
                 .allMatch(binding -> binding.pattern().name().equals(Topic.SEALS.wire()))
                 .noneMatch(binding -> binding.entry().principal().equals("User:hospital-a.member"));
+    }
+
+    @Test
+    void whoCouldOnlyDescribeTheTopicOfAmendmentsIsGivenTheRestOnce() {
+        List<AclBinding> use = PLAN.bindings().stream()
+                .filter(binding -> binding.pattern().name().equals(Topic.CONSORTIUM.wire()))
+                .filter(binding -> Set.of(AclOperation.READ, AclOperation.WRITE)
+                        .contains(binding.entry().operation()))
+                .toList();
+        List<AclBinding> known = new ArrayList<>(PLAN.bindings());
+        known.removeAll(use);
+
+        assertThat(Difference.of(PLAN, known, Set.of()).missing()).hasSize(6).containsAll(use);
+        assertThat(new GivenRights(known).members()).isEmpty();
+
+        known.addAll(use.subList(1, use.size()));
+
+        assertThat(Difference.of(PLAN, known, Set.of()).taken()).containsExactly(use.get(0));
     }
 
     @Test

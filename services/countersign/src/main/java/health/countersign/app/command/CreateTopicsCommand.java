@@ -3,13 +3,21 @@ package health.countersign.app.command;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
-import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Amendment;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.MalformedException;
+import health.countersign.json.JsonLimits;
+import health.countersign.json.MalformedJsonException;
+import health.countersign.json.StrictJson;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.Tally;
 import health.countersign.platform.settings.Settings;
 import health.countersign.platform.settings.SettingsException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +33,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Creates missing Kafka topics and checks existing ones.",
             "Each topic has one partition per lane. Repeating the command changes nothing. The settings "
-                    + "file has 'kafka' and 'consortium', written as in the settings of a service."
+                    + "file has 'kafka' and 'consortium', written as in the settings of a service. Rights "
+                    + "follow the amendments that Kafka holds, and those in the file that 'amendments' names."
         },
         footer = "  countersign topics create --settings operator.yaml --rights",
         exitCodeList = {
@@ -47,7 +56,7 @@ final class CreateTopicsCommand implements Callable<Integer> {
 
     @Option(
             names = "--rights",
-            description = "Also grant access to each organization's service, validator and notification service, and "
+            description = "Also grant access to each member's service, validator and notification service, and "
                     + "revoke all other rights to the consortium's topics and groups.")
     private boolean rights;
 
@@ -62,10 +71,13 @@ final class CreateTopicsCommand implements Callable<Integer> {
     public Integer call() {
         OperatorSettings settings = settings();
         Console console = Console.of(spec);
-        ConsortiumDocument document = document(settings.consortium());
-        TopicCreation.create(settings, document).forEach(console::line);
+        Epoch founded = founded(settings.consortium());
+        Epoch stated =
+                settings.amendments().map(saved -> amended(founded, saved)).orElse(founded);
+        TopicCreation.create(settings, founded.document()).forEach(console::line);
         if (rights) {
-            TopicCreation.give(settings, document, restored).forEach(console::note);
+            TopicCreation.give(settings, new Membership(stated, Ed25519.preferred()), restored)
+                    .forEach(console::note);
         }
         return Exit.OK;
     }
@@ -79,11 +91,39 @@ final class CreateTopicsCommand implements Callable<Integer> {
         }
     }
 
-    private static ConsortiumDocument document(Path consortium) {
+    private static Epoch founded(Path consortium) {
         try {
-            return ConsortiumFile.read(consortium, Ed25519.preferred()).document();
+            return Epoch.first(ConsortiumFile.read(consortium, Ed25519.preferred()));
         } catch (IOException unreadable) {
             throw new CommandFailure(Exit.USAGE, "cannot read " + consortium, unreadable);
         }
+    }
+
+    private static Epoch amended(Epoch founded, Path saved) {
+        Epoch epoch = founded;
+        for (Amendment amendment : amendments(saved)) {
+            if (!Tally.counts(epoch, amendment, Ed25519.preferred())) {
+                throw new CommandFailure(
+                        Exit.USAGE,
+                        "%s has an amendment that does not count after version %d".formatted(saved, epoch.version()));
+            }
+            epoch = epoch.next(amendment);
+        }
+        return epoch;
+    }
+
+    private static List<Amendment> amendments(Path saved) {
+        String other = saved + " is not the answer to GET /v1/consortium/amendments";
+        try {
+            if (StrictJson.read(Files.readAllBytes(saved), JsonLimits.BODY) instanceof Map<?, ?> answer
+                    && answer.get("amendments") instanceof List<?> all) {
+                return all.stream().map(Amendment::of).toList();
+            }
+        } catch (IOException unreadable) {
+            throw new CommandFailure(Exit.USAGE, "cannot read " + saved, unreadable);
+        } catch (MalformedJsonException | MalformedException malformed) {
+            throw new CommandFailure(Exit.USAGE, other, malformed);
+        }
+        throw new CommandFailure(Exit.USAGE, other);
     }
 }

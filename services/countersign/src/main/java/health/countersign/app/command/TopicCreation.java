@@ -4,15 +4,11 @@ import health.countersign.app.client.Blocking;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Exit;
 import health.countersign.domain.ConsortiumDocument;
-import health.countersign.platform.access.AccessPlan;
-import health.countersign.platform.access.AccessRights;
-import health.countersign.platform.access.Principal;
 import health.countersign.platform.log.TopicPlan;
 import health.countersign.platform.log.Topics;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
@@ -32,28 +28,9 @@ final class TopicCreation {
                 .toList();
     }
 
-    /**
-     * Gives each organization its rights, but those that were taken away only to those that are restored.
-     *
-     * @return a line for each principal that still lacks some
-     */
-    static List<String> give(OperatorSettings settings, ConsortiumDocument document, Set<String> restored) {
-        List<Principal> principals = document.organizations().stream()
-                .flatMap(organization ->
-                        AccessPlan.ofOrganization(organization.id().value()))
-                .toList();
-        AccessPlan plan = AccessPlan.of(principals, settings.application());
-        return run(vertx -> AccessRights.apply(vertx, settings.kafka(), plan, restored)).taken().stream()
-                .map(right -> right.entry().principal())
-                .map(Principal::of)
-                .flatMap(Optional::stream)
-                .distinct()
-                .sorted()
-                .map(lacking ->
-                        ("%s lacks rights that others have. They are not given by themselves, since somebody may have"
-                                        + " taken them away. To give them: --rights --restore %s")
-                                .formatted(lacking, lacking.name()))
-                .toList();
+    /** As {@link RightsGrant#give}. */
+    static List<String> give(OperatorSettings settings, Membership membership, Set<String> restored) {
+        return run(vertx -> new RightsGrant(vertx, settings, membership).give(restored));
     }
 
     private static <T> T run(Function<Vertx, Future<T>> work) {
