@@ -1,14 +1,14 @@
 package health.countersign.member.founding;
 
-/** A step of a founding cannot be taken with these files; the message says why, for the person who takes it. */
+/** A step of a founding or an amendment cannot be taken with these files; the message says why, for a person. */
 public final class FoundingException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    FoundingException(String sentence) {
+    public FoundingException(String sentence) {
         super(sentence);
     }
 
-    FoundingException(String sentence, Throwable cause) {
+    public FoundingException(String sentence, Throwable cause) {
         super(sentence, cause);
     }
 }

@@ -164,7 +164,8 @@ public final class Home {
         return file;
     }
 
-    private MemberFile self() throws IOException {
+    /** The member file of the organization whose keys must be here. */
+    public MemberFile self() throws IOException {
         requireMemberFile();
         return own().orElseThrow(() -> new FoundingException(
                 "%s has no organization's keys: 'consortium prepare' makes them".formatted(directory)));

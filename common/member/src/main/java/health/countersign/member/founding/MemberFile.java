@@ -1,5 +1,7 @@
 package health.countersign.member.founding;
 
+import health.countersign.domain.Amendment.Contact;
+import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Fields;
 import health.countersign.domain.Organization;
 import health.countersign.domain.Signature;
@@ -71,6 +73,11 @@ public record MemberFile(Organization organization, URI service, Object tokenKey
     /** The organization as an agreement names it. */
     public Founder founder() {
         return new Founder(organization.id(), organization.name(), organization.roles());
+    }
+
+    /** Its address and token keys, as an amendment has them. */
+    public Contact contact() {
+        return new Contact(organization.id(), service.toString(), CanonicalJson.text(tokenKeys));
     }
 
     Map<String, Object> tree() {

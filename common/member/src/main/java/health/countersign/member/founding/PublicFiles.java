@@ -17,19 +17,20 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Files that founders send each other. Each says what kind it is; an editor may have saved it on the way. */
-final class PublicFiles {
+/** Files that organizations send each other. Each says what kind it is; an editor may have saved it on the way. */
+public final class PublicFiles {
     private static final int MOST_BYTES = 16_000_000;
     private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
     private PublicFiles() {}
 
-    /** @param kind {@code member} or {@code founding} */
-    static <T> T read(Path file, String kind, Function<Fields, T> reader) {
+    /** @param kind {@code member}, {@code founding} or {@code amendment} */
+    public static <T> T read(Path file, String kind, Function<Fields, T> reader) {
         try {
             Fields fields = Fields.of(tree(file));
             if (!fields.has("kind") || !wire(kind).equals(fields.raw("kind"))) {
-                throw new FoundingException("%s is not a %s file".formatted(file, kind));
+                throw new FoundingException(
+                        "%s is not %s %s file".formatted(file, kind.startsWith("a") ? "an" : "a", kind));
             }
             fields.constant("v", 1L);
             T read = reader.apply(fields);
@@ -56,7 +57,7 @@ final class PublicFiles {
     }
 
     /** Writes the file whole or not at all. */
-    static void write(Path file, String kind, Map<String, Object> fields) throws IOException {
+    public static void write(Path file, String kind, Map<String, Object> fields) throws IOException {
         Map<String, Object> tree = new HashMap<>(fields);
         tree.put("kind", wire(kind));
         tree.put("v", 1L);

@@ -44,7 +44,8 @@ public final class Terms {
                 .formatted(organization.id(), oneLine(organization.name()), roles, member.service());
     }
 
-    private static String section(ConsortiumDocument document, Section section, SectionTerms terms) {
+    /** Who writes, reads and approves a section. */
+    public static String section(ConsortiumDocument document, Section section, SectionTerms terms) {
         return "  %-16s written by %s; read by %s; approved by %s"
                 .formatted(
                         section.wire(),
@@ -62,7 +63,8 @@ public final class Terms {
         return ids.isEmpty() ? "nobody" : String.join(", ", ids);
     }
 
-    private static List<String> chain(LedgerChain chain) {
+    /** Who commits blocks. */
+    public static List<String> chain(LedgerChain chain) {
         List<String> lines = new ArrayList<>();
         lines.add("Blocks of the chain %s are committed by".formatted(chain.chain()));
         chain.validators()
@@ -71,7 +73,7 @@ public final class Terms {
     }
 
     /** Somebody else wrote it, who must not add lines to what is signed. */
-    private static String oneLine(String text) {
+    public static String oneLine(String text) {
         return text.replaceAll("\\s+", " ");
     }
 }

@@ -4,10 +4,12 @@ import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.EndorsementPolicy;
 import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyText;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionTerms;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -70,10 +72,19 @@ public record Agreement(
                 Section.BILLING, terms("billing", EVERYBODY, "all(role:insurance, any(role:medical))"),
                 Section.INSURANCE, terms("insurance", EVERYBODY, "all(role:billing, any(role:medical))"),
                 Section.CONSENT, terms("medical", EVERYBODY, ANOTHER_CLINICIAN));
-        Set<String> ids =
-                founders.stream().map(founder -> founder.id().value()).collect(Collectors.toCollection(TreeSet::new));
-        String seal = "%s of (%s)".formatted(ids.size() / 2 + 1, String.join(", ", ids));
-        return new Agreement(id, founders, sections, PolicyText.parse(seal), 4, ledger);
+        return new Agreement(
+                id,
+                founders,
+                sections,
+                majority(founders.stream().map(Founder::id).toList()),
+                4,
+                ledger);
+    }
+
+    /** The usual policy for seals: more than half of these. */
+    public static EndorsementPolicy majority(Collection<OrganizationId> members) {
+        Set<String> ids = members.stream().map(OrganizationId::value).collect(Collectors.toCollection(TreeSet::new));
+        return PolicyText.parse("%s of (%s)".formatted(ids.size() / 2 + 1, String.join(", ", ids)));
     }
 
     /**

@@ -3,10 +3,12 @@ package health.countersign.lab.command;
 import health.countersign.app.command.CardCommand;
 import health.countersign.app.command.ConsortiumCommand;
 import health.countersign.app.command.ExportCommand;
+import health.countersign.app.command.HandoverCommand;
 import health.countersign.app.command.HistoryCommand;
 import health.countersign.app.command.KeysCommand;
 import health.countersign.app.command.ReadsCommand;
 import health.countersign.app.command.RootCommand;
+import health.countersign.app.command.StatusCommand;
 import health.countersign.app.command.SubmitCommand;
 import health.countersign.app.command.TokenCommand;
 import health.countersign.app.command.TopicsCommand;
@@ -39,7 +41,9 @@ import picocli.CommandLine.Command;
             SubmitCommand.class,
             CardCommand.class,
             HistoryCommand.class,
+            HandoverCommand.class,
             WatchCommand.class,
+            StatusCommand.class,
             VerifyCommand.class,
             ExportCommand.class,
             ReadsCommand.class,

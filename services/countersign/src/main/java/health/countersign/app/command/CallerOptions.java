@@ -31,8 +31,8 @@ public final class CallerOptions {
     @Option(
             names = "--as",
             paramLabel = "ORGANIZATION",
-            defaultValue = USUAL,
-            description = "Organization to speak for, through its own service (default: ${DEFAULT-VALUE}).")
+            description = "Organization to speak for, through its own service. Default: the only one in --dir, or "
+                    + USUAL + ".")
     private String organization;
 
     @Option(names = "--url", paramLabel = "URL", description = "Address of the service. Default: its address in --dir.")
@@ -51,20 +51,25 @@ public final class CallerOptions {
 
     /** The organization for which the caller speaks. */
     OrganizationId organization() {
+        String name = name();
         if (url == null) {
-            return directory.member("--as", organization);
+            return directory.member("--as", name);
         }
         try {
-            return new OrganizationId(organization);
+            return new OrganizationId(name);
         } catch (IllegalArgumentException malformed) {
-            throw new CommandFailure(Exit.USAGE, organization + " is not the id of an organization", malformed);
+            throw new CommandFailure(Exit.USAGE, name + " is not the id of an organization", malformed);
         }
+    }
+
+    private String name() {
+        return organization == null ? directory.only().orElse(USUAL) : organization;
     }
 
     /** Adds the same options to another command, without the token. */
     ShellLine in(ShellLine command) {
         directory.in(command);
-        if (!organization.equals(USUAL)) {
+        if (organization != null && !organization.equals(directory.only().orElse(USUAL))) {
             command.and("--as", organization);
         }
         return url == null ? command : command.and("--url", url);
@@ -126,16 +131,26 @@ public final class CallerOptions {
 
     /** The answer of the organization's service; a problem ends the command. */
     Reply ask(Function<Api, Future<Reply>> request) {
+        return done(reply(request));
+    }
+
+    /** The same, whatever it answers. */
+    Reply reply(Function<Api, Future<Reply>> request) {
         URI service = service();
         Supplier<String> tokens = token();
-        Reply reply = reply(service, vertx -> request.apply(Api.of(vertx, service, tokens)));
+        return reply(service, vertx -> request.apply(Api.of(vertx, service, tokens)));
+    }
+
+    /** A problem ends the command. */
+    static Reply done(Reply reply) {
         if (!reply.isDone()) {
             throw new CommandFailure(Exit.NO, reply.problem(), new RefusedException(reply));
         }
         return reply;
     }
 
-    private static Reply reply(URI service, Function<Vertx, Future<Reply>> request) {
+    /** What any service answers. */
+    static Reply reply(URI service, Function<Vertx, Future<Reply>> request) {
         return reached(service, () -> Blocking.run(request));
     }
 

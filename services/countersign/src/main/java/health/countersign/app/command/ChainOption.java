@@ -20,13 +20,14 @@ final class ChainOption {
     private Path chain;
 
     Optional<LedgerChain> read() {
-        if (chain == null) {
-            return Optional.empty();
-        }
+        return Optional.ofNullable(chain).map(ChainOption::read);
+    }
+
+    static LedgerChain read(Path genesis) {
         try {
-            return Optional.of(TendermintNode.chain(Files.readAllBytes(chain)));
+            return TendermintNode.chain(Files.readAllBytes(genesis));
         } catch (IOException | RuntimeException none) {
-            throw new CommandFailure(Exit.USAGE, chain + " is not a genesis.json of Tendermint", none);
+            throw new CommandFailure(Exit.USAGE, genesis + " is not a genesis.json of Tendermint", none);
         }
     }
 }

@@ -2,12 +2,13 @@ package health.countersign.app.command;
 
 import picocli.CommandLine.Command;
 
-/** {@code countersign consortium}: founds a consortium. */
+/** {@code countersign consortium}: founds and amends a consortium. */
 @Command(
         name = "consortium",
-        description = "Creates a consortium and opens its lanes on a ledger.",
+        description = "Creates a consortium, and changes its members, keys and terms.",
         footer = {
             "  countersign consortium prepare --help  the first step of each founder",
+            "  countersign consortium amend --help    change members, keys or terms",
             "  countersign consortium init data       all at once, for trials"
         },
         exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot access files, Kafka or the ledger."},
@@ -17,6 +18,11 @@ import picocli.CommandLine.Command;
             SignCommand.class,
             FinishCommand.class,
             OpenCommand.class,
+            AmendCommand.class,
+            AgreeCommand.class,
+            JoinCommand.class,
+            UnlockCommand.class,
+            ConsortiumStatusCommand.class,
             InitCommand.class
         })
 public final class ConsortiumCommand extends CommandGroup {}

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** {@code --dir}: the directory of a consortium on this machine. */
@@ -47,6 +49,16 @@ public final class DirectoryOption {
     OrganizationId member(String option, String name) {
         ArgumentCheck.requireOneOf(option, List.of(name), addresses().services().keySet());
         return new OrganizationId(name);
+    }
+
+    /** The organization whose own directory this is; nothing if it has the folders of several, or of none. */
+    Optional<String> only() {
+        try (Stream<Path> folders = Files.list(files().organizations())) {
+            List<Path> all = folders.filter(Files::isDirectory).toList();
+            return all.size() == 1 ? Optional.of(all.get(0).getFileName().toString()) : Optional.empty();
+        } catch (IOException none) {
+            return Optional.empty();
+        }
     }
 
     /** Names this directory in a command, if it needs to be named. */

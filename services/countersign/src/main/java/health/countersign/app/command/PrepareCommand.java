@@ -78,7 +78,9 @@ final class PrepareCommand extends FoundingStep {
         if (Files.exists(recovery)) {
             console.line("the recovery key is in %s: take it offline".formatted(recovery));
         }
-        console.line("next: send %s to the founder who runs 'consortium draft'".formatted(file));
+        console.line(
+                "next: send %s to the founder who runs 'consortium draft', or to a member who runs 'consortium amend'"
+                        .formatted(file));
         return Exit.OK;
     }
 }

@@ -1,7 +1,6 @@
 package health.countersign.app.command;
 
 import health.countersign.app.client.Api;
-import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
 import health.countersign.app.console.Progress;
@@ -11,16 +10,14 @@ import health.countersign.app.submit.SubmissionSummary;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.ledger.ConsortiumFile;
-import health.countersign.ledger.Ed25519;
 import io.vertx.core.Vertx;
-import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,23 +65,15 @@ record RecordsSubmission(Console console, CallerOptions caller, boolean onlyCall
     /** Who writes each section: always the same, so that entries that come again meet their earlier versions. */
     private Function<Section, OrganizationId> authors() {
         OrganizationId self = caller.organization();
-        if (onlyCaller || caller.isElsewhere()) {
+        if (onlyCaller || caller.isElsewhere() || caller.directory().only().isPresent()) {
             return section -> self;
         }
-        ConsortiumDocument document = document();
+        ConsortiumDocument document = new OwnService(caller).asFarAsKnown().document();
+        Set<OrganizationId> here = caller.directory().addresses().services().keySet();
         return section -> Stream.concat(
                         Stream.of(self), document.organizations().stream().map(organization -> organization.id()))
-                .filter(organization -> document.writes(organization, section))
+                .filter(organization -> here.contains(organization) && document.writes(organization, section))
                 .findFirst()
                 .orElse(self);
-    }
-
-    private ConsortiumDocument document() {
-        try {
-            return ConsortiumFile.read(caller.directory().files().consortium(), Ed25519.preferred())
-                    .document();
-        } catch (IOException unreadable) {
-            throw CommandFailure.unreachable("the consortium file cannot be read", unreadable);
-        }
     }
 }

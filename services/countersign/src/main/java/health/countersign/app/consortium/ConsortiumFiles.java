@@ -24,6 +24,11 @@ public record ConsortiumFiles(Path directory) {
         return directory.resolve("genesis.json");
     }
 
+    /** The amendment that was last drafted or signed here. */
+    public Path amendment() {
+        return directory.resolve("amendment.json");
+    }
+
     /** Everything that is one organization's own. */
     public Path organization(OrganizationId organization) {
         return organizations().resolve(organization.value());

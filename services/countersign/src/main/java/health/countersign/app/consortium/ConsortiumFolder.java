@@ -2,11 +2,14 @@ package health.countersign.app.consortium;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.domain.Consortium;
+import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.LedgerChain;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
+import health.countersign.member.charter.AmendmentFile;
 import health.countersign.member.founding.FoundingFile;
+import health.countersign.member.founding.MemberFile;
 import health.countersign.member.keys.Agreement;
 import java.io.IOException;
 import java.net.URI;
@@ -24,12 +27,18 @@ public final class ConsortiumFolder {
     private final ConsortiumFiles files;
     private final Consortium consortium;
 
+    /** The version whose members the settings name. */
+    private final ConsortiumDocument document;
+
     /** The organizations whose keys are in it. */
     private final List<Organization> here;
 
-    private ConsortiumFolder(ConsortiumFiles files, Consortium consortium, List<Organization> here) throws IOException {
+    private ConsortiumFolder(
+            ConsortiumFiles files, Consortium consortium, ConsortiumDocument document, List<Organization> here)
+            throws IOException {
         this.files = files;
         this.consortium = consortium;
+        this.document = document;
         this.here = here;
         LocalTokens.publish(files);
     }
@@ -45,14 +54,27 @@ public final class ConsortiumFolder {
         Founding founding = new Founding(files, Ed25519.preferred());
         Consortium founded = founding.consortium(agreement);
         Consortium consortium = chain.isPresent() ? founding.onChain(founded, chain.get()) : founded;
-        return new ConsortiumFolder(files, consortium, consortium.document().organizations());
+        return new ConsortiumFolder(
+                files, consortium, consortium.document(), consortium.document().organizations());
     }
 
     /** The directory of one founder, once everybody has signed. */
     public static ConsortiumFolder atHome(ConsortiumFiles files, FoundingFile signed, Organization own)
             throws IOException {
-        ServiceTokenSettings.accept(files, own.id(), signed.members());
-        return new ConsortiumFolder(files, signed.draft().founded().consortium(), List.of(own));
+        ServiceTokenSettings.accept(
+                files,
+                own.id(),
+                signed.members().stream().map(MemberFile::contact).toList());
+        Consortium founded = signed.draft().founded().consortium();
+        return new ConsortiumFolder(files, founded, founded.document(), List.of(own));
+    }
+
+    /** The directory of an organization that joins with this amendment. */
+    public static ConsortiumFolder ofNewcomer(ConsortiumFiles files, AmendmentFile joined, Organization own)
+            throws IOException {
+        ServiceTokenSettings.accept(files, own.id(), joined.contacts());
+        return new ConsortiumFolder(
+                files, joined.history().founded(), joined.amendment().document(), List.of(own));
     }
 
     /** The public keys of the tokens with which an organization's service calls others; made if it has none. */
@@ -67,7 +89,7 @@ public final class ConsortiumFolder {
     /** The folders of the organizations that are here, in the order of the document. */
     public List<OrganizationFolder> organizations() {
         return IntStream.range(0, here.size())
-                .mapToObj(i -> new OrganizationFolder(files, consortium.document(), here.get(i), i, Optional.empty()))
+                .mapToObj(i -> new OrganizationFolder(files, document, here.get(i), i, Optional.empty()))
                 .toList();
     }
 

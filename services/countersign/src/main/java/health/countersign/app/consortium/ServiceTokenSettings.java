@@ -1,18 +1,19 @@
 package health.countersign.app.consortium;
 
-import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.founding.MemberFile;
 import health.countersign.platform.auth.LocalIssuer;
 import health.countersign.platform.operations.WallClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /**
  * Settings with which organizations' services call each other: for citations, and for patients who want to know who
@@ -75,12 +76,12 @@ final class ServiceTokenSettings {
     }
 
     /** Puts into an organization's folder the public keys of those whose folders are on other machines. */
-    static void accept(ConsortiumFiles files, OrganizationId organization, List<MemberFile> members)
+    static void accept(ConsortiumFiles files, OrganizationId organization, Collection<Contact> members)
             throws IOException {
-        for (MemberFile member : members) {
-            OrganizationId other = member.organization().id();
+        for (Contact member : members) {
+            OrganizationId other = member.organization();
             if (!other.equals(organization)) {
-                Files.write(keySet(files, organization, other), CanonicalJson.bytes(member.tokenKeys()));
+                Files.writeString(keySet(files, organization, other), member.tokenKeys());
             }
         }
     }
@@ -89,7 +90,14 @@ final class ServiceTokenSettings {
         return LocalIssuer.at(files.organization(organization).resolve(KEY), issuer(organization), WallClock.system());
     }
 
-    private static Path keySet(ConsortiumFiles files, OrganizationId at, OrganizationId of) {
+    /** One more key beside the first, with which the service calls once an amendment names it. */
+    static LocalIssuer renewed(ConsortiumFiles files, OrganizationId organization) throws IOException {
+        Path file = files.organization(organization)
+                .resolve(KEY + "." + UUID.randomUUID().toString().substring(0, 8));
+        return LocalIssuer.at(file, issuer(organization), WallClock.system());
+    }
+
+    static Path keySet(ConsortiumFiles files, OrganizationId at, OrganizationId of) {
         return files.organization(at).resolve("jwks-" + issuer(of) + ".json");
     }
 

@@ -1,0 +1,53 @@
+package health.countersign.app.command;
+
+import health.countersign.app.client.Reply;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.console.PrettyJson;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code countersign status}. */
+@Command(
+        name = "status",
+        description = "Shows who is silent, what waits for whom, and when certificates end.",
+        footer = {"  countersign status --dir data", "  countersign status --as clinic --json"},
+        exitCodeList = {
+            "0:Nothing needs attention.",
+            "1:An organization is silent, a certificate ends within 30 days, or the service refused.",
+            "2:Invalid usage.",
+            "3:Cannot reach the service."
+        })
+public final class StatusCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private CallerOptions caller;
+
+    @Option(names = "--json", description = "Print the service's response.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+        Console console = Console.of(spec);
+        Reply status = new OwnService(caller).status();
+        StatusText text = new StatusText(status.json());
+        if (json) {
+            console.line(PrettyJson.of(status.body().getBytes()));
+        } else {
+            console.line(
+                    "Organizations, as %s hears them".formatted(status.json().getString("organization")));
+            text.heard().forEach(console::line);
+            console.line("Waiting");
+            text.waiting().forEach(console::line);
+            console.line("Certificates of this service");
+            text.certificates().forEach(console::line);
+        }
+        return text.needsAttention() ? Exit.NO : Exit.OK;
+    }
+}
