@@ -222,8 +222,9 @@ public final class BatchCheck {
 
     /** Whether an answer verifies with its organization's key of this epoch, whichever version its change names. */
     public boolean signed(Answer answer) {
-        for (long made = epoch.version(); made > 0; made--) {
-            if (signed(answer, new ConsortiumVersion(document.version().id(), made))) {
+        List<Epoch> all = epoch.all();
+        for (int i = all.size() - 1; i >= 0; i--) {
+            if (signed(answer, all.get(i).document().version())) {
                 return true;
             }
         }

@@ -43,6 +43,7 @@ public final class AmendmentForm {
     private Optional<String> succession() {
         boolean follows =
                 next.version().equals(new ConsortiumVersion(old.version().id(), before.version() + 1))
+                        && before.version() == before.all().size()
                         && next.previous().equals(Optional.of(old.hash()));
         return unless(follows, "it does not follow version " + before.version() + " of this consortium");
     }

@@ -1,7 +1,6 @@
 package health.countersign.ledger;
 
 import health.countersign.domain.Amendment;
-import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Digest;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.EpochWitness;
@@ -24,13 +23,14 @@ import java.util.TreeSet;
  * verifies. For any thread.
  */
 public final class Ballots {
-    /** Whoever drafts more that do not count, loses the oldest. */
+    /** Of those that do not count and that the same members signed: who floods the topic loses its own oldest. */
     private static final int MOST_OPEN = 16;
 
     private final Epoch first;
     private final SignatureVerifier verifier;
     private final Map<Digest, Epoch> byDocument = new HashMap<>();
     private final Map<Digest, Ballot> ballots = new LinkedHashMap<>();
+    private final Map<Digest, Set<OrganizationId>> backers = new HashMap<>();
     private final Map<Digest, Map<Integer, Set<OrganizationId>>> witnesses = new HashMap<>();
 
     public Ballots(Epoch first, SignatureVerifier verifier) {
@@ -61,18 +61,12 @@ public final class Ballots {
         return before(amendment)
                 .filter(before -> AmendmentForm.flaw(before, amendment).isEmpty())
                 .map(before -> Tally.of(before, all, verifier))
-                .filter(this::isSignedByMember);
+                .filter(ballot -> !backers(ballot.amendment()).isEmpty());
     }
 
-    /** Anybody can make a new key and sign with it. */
-    private boolean isSignedByMember(Ballot ballot) {
-        Amendment amendment = ballot.amendment();
-        ConsortiumDocument old = before(amendment).orElseThrow().document();
-        byte[] bytes = amendment.signedBytes();
-        return amendment.signatures().stream()
-                .anyMatch(each -> old.organization(each.organization())
-                        .filter(member -> verifier.verifies(member.keys().recovery(), bytes, each.signature()))
-                        .isPresent());
+    /** Anybody can make a new key and sign with it: only the keys that members have tell who is behind it. */
+    private Set<OrganizationId> backers(Amendment amendment) {
+        return Tally.agreeing(before(amendment).orElseThrow(), amendment, verifier);
     }
 
     private Optional<Epoch> before(Amendment amendment) {
@@ -86,10 +80,16 @@ public final class Ballots {
         if (ballot.counts()) {
             byDocument.putIfAbsent(amendment.document().hash(), before.next(amendment));
         }
-        List<Ballot> open =
-                after(before).stream().filter(each -> !each.counts()).toList();
+        Set<OrganizationId> behind = backers(amendment);
+        backers.put(amendment.fingerprint(), behind);
+        List<Digest> open = after(before).stream()
+                .filter(each -> !each.counts())
+                .map(each -> each.amendment().fingerprint())
+                .filter(each -> backers.get(each).equals(behind))
+                .toList();
         if (open.size() > MOST_OPEN) {
-            ballots.remove(open.get(0).amendment().fingerprint());
+            ballots.remove(open.get(0));
+            backers.remove(open.get(0));
         }
     }
 

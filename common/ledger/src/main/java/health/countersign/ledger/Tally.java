@@ -36,15 +36,24 @@ public final class Tally {
         this.first = before.amendment().isEmpty();
         byte[] bytes = amendment.signedBytes();
         for (MemberSignature each : amendment.signatures()) {
-            Predicate<ConsortiumDocument> verifies = document -> document.organization(each.organization())
-                    .filter(member -> verifier.verifies(member.keys().recovery(), bytes, each.signature()))
-                    .isPresent();
-            boolean agrees = verifies.test(old) && agreeing.add(each.organization());
-            boolean accepts = verifies.test(next) && accepting.add(each.organization());
+            boolean agrees = verifies(old, each, bytes, verifier) && agreeing.add(each.organization());
+            boolean accepts = verifies(next, each, bytes, verifier) && accepting.add(each.organization());
             if (agrees || accepts) {
                 valid.add(each);
             }
         }
+    }
+
+    private static boolean verifies(
+            ConsortiumDocument document, MemberSignature given, byte[] bytes, SignatureVerifier verifier) {
+        return document.organization(given.organization())
+                .filter(member -> verifier.verifies(member.keys().recovery(), bytes, given.signature()))
+                .isPresent();
+    }
+
+    /** The members that have signed an amendment with the recovery keys that they have before it. */
+    static Set<OrganizationId> agreeing(Epoch before, Amendment amendment, SignatureVerifier verifier) {
+        return new Tally(before, amendment, verifier).agreeing;
     }
 
     /** Where an amendment stands whose {@linkplain AmendmentForm form} is right. */

@@ -20,7 +20,8 @@ import java.util.function.Supplier;
 
 /**
  * Judges what the ledger holds by the founding document alone: presence on the ledger proves nothing. Each part of a
- * lane is judged by the version that holds there. The founders' signatures ({@link Consortium#signedByAll}) are taken for checked.
+ * lane is judged by the version that holds there. The founders' signatures ({@link Consortium#signedByAll}) are taken
+ * for checked.
  */
 public final class Verifier {
     private final Consortium consortium;
@@ -164,7 +165,9 @@ public final class Verifier {
         } catch (MalformedException | IllegalArgumentException notABatch) {
             return failed(tx, state.seq() + 1, LedgerViolation.METADATA);
         }
-        Optional<LedgerViolation> misplaced = misplaced(batch, state);
+        Optional<LedgerViolation> misplaced = state.version() == 1 && hasLaterForm(batch)
+                ? Optional.of(LedgerViolation.METADATA)
+                : misplaced(batch, state);
         return misplaced.isPresent()
                 ? failed(tx, state.seq() + 1, misplaced.get())
                 : new TransactionVerdict(
@@ -178,6 +181,13 @@ public final class Verifier {
         return epochs.at(state.version()).check().placement(batch, state).stream()
                 .findFirst()
                 .map(LedgerViolation::of);
+    }
+
+    /** Released programs cannot read such a batch, so before the first amendment none of its changes may stand. */
+    private static boolean hasLaterForm(Batch batch) {
+        return !batch.numbers().isEmpty()
+                || batch.changes().stream()
+                        .anyMatch(change -> change.header().handover().isPresent());
     }
 
     /** Before the first amendment nothing but the first format can have been agreed. */

@@ -10,6 +10,7 @@ import health.countersign.domain.LaneOverlay;
 import health.countersign.domain.LaneState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A lane of a {@link LaptopConsortium} that grows through epochs. Its members seal whatever they are given. */
@@ -68,6 +69,17 @@ public final class LaptopLane {
                 late,
                 numbers,
                 Optional.ofNullable(amendment));
+    }
+
+    /** The next transaction with any metadata, and with the lock that it spends; the lane stays as it is. */
+    public Transaction sealed(Map<String, Object> metadata) {
+        Condition lock = epoch.rules().transactions().lock().condition();
+        TransactionBody body = TransactionBody.of(
+                new Asset.Existing(transactions.get(0).id()),
+                List.of(new Input(lock.keys(), Optional.of(new OutputReference(state.head(), 0)))),
+                metadata,
+                List.of(Output.of(lock)));
+        return epoch.seal(new Draft(batch(), body));
     }
 
     /** Goes on with a batch of these changes. */

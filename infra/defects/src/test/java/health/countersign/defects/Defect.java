@@ -116,7 +116,27 @@ enum Defect {
             "a lane's state is used as it was restored, although brokers lost a part of it",
             "validator.lane.Repair#run()",
             Spoilt.DoesNothing.class,
-            "validator.lane.RepairTest#whatIsInTheBatchInFlightDoesNotExpireThoughItsQuorumIsLost");
+            "validator.lane.RepairTest#whatIsInTheBatchInFlightDoesNotExpireThoughItsQuorumIsLost"),
+    LET_A_STOLEN_KEY_REPLACE_ITSELF(
+            "a signature by an organization's approval key passes for its word on an amendment",
+            "ledger.Tally#verifies(ConsortiumDocument, MemberSignature, byte[], SignatureVerifier)",
+            Spoilt.TakesAWorkingKey.class,
+            "ledger.TallyTest#aStolenWorkingKeyDoesNotReplaceItself"),
+    LET_THE_EXPELLED_VETO(
+            "an amendment needs every member, also the one that it removes",
+            "ledger.Tally#isMajority()",
+            Spoilt.NeedsEverybody.class,
+            "ledger.TallyTest#whoIsExpelledCannotVeto"),
+    SEAL_AN_EPOCH_WITH_A_CHANGE(
+            "an epoch may have changes in it",
+            "domain.BatchCheck#withinLimits(Batch)",
+            Spoilt.SaysYes.class,
+            "ledger.EpochVerifierTest#anEpochWithAChangeIsNotSealedAndTheChangeNeverStands"),
+    ENTER_TWO_AMENDMENTS_AT_ONCE(
+            "a lane enters another amendment than lane 0 did",
+            "ledger.Epochs#admits(LaneState, Amendment)",
+            Spoilt.SaysYes.class,
+            "ledger.EpochVerifierTest#ofTwoAmendmentsAtOnceOnlyThatOfLaneZeroHolds");
 
     private final String sentence;
     private final String place;

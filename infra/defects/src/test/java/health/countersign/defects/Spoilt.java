@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import net.bytebuddy.asm.Advice.Argument;
 import net.bytebuddy.asm.Advice.FieldValue;
 import net.bytebuddy.asm.Advice.OnMethodEnter;
@@ -137,6 +138,27 @@ final class Spoilt {
                 @Argument(value = 3, readOnly = false) SignatureVerifier verifier) {
             Reached.now();
             verifier = Wrongly.withEitherKey(document, verifier);
+        }
+    }
+
+    static final class TakesAWorkingKey {
+        @OnMethodEnter
+        static void enter(
+                @Argument(0) ConsortiumDocument document,
+                @Argument(value = 3, readOnly = false) SignatureVerifier verifier) {
+            Reached.now();
+            verifier = Wrongly.withEitherKey(document, verifier);
+        }
+    }
+
+    static final class NeedsEverybody {
+        @OnMethodExit
+        static void exit(
+                @FieldValue("old") ConsortiumDocument old,
+                @FieldValue("agreeing") Set<OrganizationId> agreeing,
+                @Return(readOnly = false) boolean enough) {
+            Reached.now();
+            enough = agreeing.size() == old.organizations().size();
         }
     }
 }

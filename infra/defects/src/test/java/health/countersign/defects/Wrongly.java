@@ -28,12 +28,12 @@ public final class Wrongly {
                 .toList();
     }
 
-    /** Passes for a member's seal key also what its approval key has signed. */
+    /** Passes for a member's seal key or recovery key also what its approval key has signed. */
     public static SignatureVerifier withEitherKey(ConsortiumDocument document, SignatureVerifier verifier) {
         return (key, message, signature) -> verifier.verifies(key, message, signature)
                 || document.organizations().stream()
                         .map(Organization::keys)
-                        .filter(keys -> keys.seal().equals(key))
+                        .filter(keys -> keys.seal().equals(key) || keys.recovery().equals(key))
                         .anyMatch(keys -> verifier.verifies(keys.approval(), message, signature));
     }
 }

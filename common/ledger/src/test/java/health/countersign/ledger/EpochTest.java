@@ -1,0 +1,85 @@
+package health.countersign.ledger;
+
+import static health.countersign.ledger.LaptopConsortium.BILLING;
+import static health.countersign.ledger.LaptopConsortium.CLINIC;
+import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
+import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
+import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.domain.ConsortiumVersion;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Section;
+import health.countersign.domain.SectionTerms;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The domain's {@link Epoch}, here because this module makes amendments for tests. */
+class EpochTest {
+    private static final OrganizationId PHARMACY = new OrganizationId("pharmacy");
+    private static final LaptopEpoch FIRST = LaptopEpoch.first(new LaptopConsortium("laptop"));
+    private static final LaptopEpoch SECOND = FIRST.amended();
+    private static final Header OPEN = SECOND.opening(LaptopConsortium.card(0), Parties.ALL, HOSPITAL_A);
+
+    @Test
+    void cardsThatListNobodyAreTheFoundersForEver() {
+        Epoch third = after(SECOND.amend().joining(PHARMACY, "medical").without(HOSPITAL_B));
+
+        assertThat(third.names(Parties.ALL, PHARMACY)).isFalse();
+        assertThat(third.names(Parties.ALL, HOSPITAL_B)).isTrue();
+        assertThat(third.readers(Section.MEDICAL, Parties.ALL)).containsExactly(CLINIC, HOSPITAL_A);
+        assertThat(third.everybody()).isEqualTo(Parties.of(List.of(BILLING, CLINIC, HOSPITAL_A, INSURER, PHARMACY)));
+        assertThat(third.everMember(HOSPITAL_B)).isPresent();
+        assertThat(SECOND.epoch().everybody()).isEqualTo(Parties.ALL);
+    }
+
+    @Test
+    void itKnowsTheVersionsBeforeItAndNoLaterOne() {
+        assertThat(SECOND.epoch().at(new ConsortiumVersion("laptop", 1))).contains(FIRST.epoch());
+        assertThat(SECOND.epoch().at(new ConsortiumVersion("laptop", 3))).isEmpty();
+        assertThat(SECOND.epoch().at(new ConsortiumVersion("other", 1))).isEmpty();
+        assertThat(SECOND.epoch().amendments()).containsExactly(SECOND.amendment());
+    }
+
+    @Test
+    void whatAnAmendmentDoesNotTouchGoesOn() {
+        assertThat(List.of(
+                        SECOND.amend(),
+                        SECOND.amend().joining(PHARMACY, "medical"),
+                        SECOND.amend().without(HOSPITAL_B),
+                        SECOND.amend().renewing(CLINIC),
+                        SECOND.amend().renewing(HOSPITAL_A, "seal"),
+                        SECOND.amend().endorsing(Section.MEDICAL, "any(role:medical)")))
+                .noneMatch(amendment -> after(amendment).outdates(OPEN));
+    }
+
+    @Test
+    void anotherKeyOfTheAuthorAnotherPolicyOrOtherReadersOutdateAHeader() {
+        SectionTerms terms = SECOND.epoch().document().terms(Section.IDENTITY).orElseThrow();
+        SectionTerms fewer = new SectionTerms(terms.writers(), terms.writers(), terms.policy());
+
+        assertThat(List.of(
+                        SECOND.amend().renewing(HOSPITAL_A, "approval"),
+                        SECOND.amend().without(HOSPITAL_A),
+                        SECOND.amend().endorsing(Section.IDENTITY, "any(role:medical)"),
+                        SECOND.amend().terms(Section.IDENTITY, fewer)))
+                .allMatch(amendment -> after(amendment).outdates(OPEN));
+    }
+
+    @Test
+    void aCardWhoseOnlyOtherDoctorHasLeftCannotBeWritten() {
+        Parties few = Parties.of(List.of(BILLING, HOSPITAL_A, HOSPITAL_B, INSURER));
+        Epoch third = after(SECOND.amend().without(HOSPITAL_B));
+
+        assertThat(SECOND.epoch().canBeWritten(Section.IDENTITY, few)).isTrue();
+        assertThat(third.canBeWritten(Section.IDENTITY, few)).isFalse();
+        assertThat(third.outdates(SECOND.opening(OPEN.card(), few, HOSPITAL_A))).isTrue();
+    }
+
+    private static Epoch after(LaptopAmendment amendment) {
+        return SECOND.epoch().next(amendment.unsigned());
+    }
+}
