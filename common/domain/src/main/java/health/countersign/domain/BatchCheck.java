@@ -127,8 +127,8 @@ public final class BatchCheck {
                 : Optional.of(BatchCondition.PARTIES);
     }
 
-    /** It builds on the change that gave the card its parties, so that two at once collide. */
-    private boolean mayHandOver(Header header) {
+    /** Whether a change has the form of a handover: it builds on what gave the card its parties, so two collide. */
+    public boolean mayHandOver(Header header) {
         return epoch.allows(Form.HANDOVER)
                 && header.section() == Section.IDENTITY
                 && header.structural(TouchKey.CARD).flatMap(Touch::base).isPresent();

@@ -1,7 +1,9 @@
 package health.countersign.domain;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One version of a consortium, with all versions before it: by what a part of a lane is judged. Immutable. */
@@ -124,6 +126,14 @@ public final class Epoch {
         return document.readers(section, named(parties));
     }
 
+    /** To whom, and to which key of each, the keys of a section of a card of these parties are encrypted. */
+    public Map<OrganizationId, PublicKey> audience(Section section, Parties parties) {
+        return readers(section, parties).stream()
+                .collect(Collectors.toMap(
+                        id -> id,
+                        id -> document.organization(id).orElseThrow().keys().wrapping()));
+    }
+
     /**
      * Who must approve a change of this section by this author on a card of these parties.
      *
@@ -151,8 +161,8 @@ public final class Epoch {
 
     /**
      * Whether amendments since a header was made keep it from going on: its author has another key or may not write any
-     * more, the policy is another or cannot be satisfied any more, or a party reads the section that did not, or no
-     * longer.
+     * more, the policy is another or cannot be satisfied any more, a party reads the section that did not, or no
+     * longer, or the keys that it brings are for other readers.
      */
     public boolean outdates(Header header) {
         return at(header.consortium())
@@ -161,6 +171,9 @@ public final class Epoch {
                         || !document.writes(header.author(), header.section())
                         || !policy(header.section()).equals(made.policy(header.section()))
                         || !canApprove(header.section(), header.parties(), header.author())
+                        || (header.bringsKeys()
+                                && !audience(header.section(), header.parties())
+                                        .equals(made.audience(header.section(), header.parties())))
                         || members(header.parties()).stream()
                                 .anyMatch(party -> document.reads(party, header.section())
                                         != made.document.reads(party, header.section())))

@@ -106,7 +106,11 @@ final class LaneWalk {
     private void retry(Throwable cause) {
         long pause = Math.min(SHORTEST_PAUSE << Math.min(failures, 6), LONGEST_PAUSE);
         failures++;
-        LOG.warn("Failed to read lane {}; retrying in {} ms: {}", lane.id(), pause, cause.toString());
+        if (cause instanceof CannotJudgeException unjudged && unjudged.isEarly()) {
+            LOG.debug("Lane {} waits for an epoch of lane 0", lane.id());
+        } else {
+            LOG.warn("Failed to read lane {}; retrying in {} ms: {}", lane.id(), pause, cause.toString());
+        }
         vertx.setTimer(pause, timer -> look());
     }
 

@@ -25,7 +25,8 @@ public final class Lock {
         SEAL,
         RECOVERY;
 
-        PublicKey of(Organization organization) {
+        /** The key of an organization in this branch. */
+        public PublicKey of(Organization organization) {
             return this == SEAL
                     ? organization.keys().seal()
                     : organization.keys().recovery();

@@ -1,7 +1,11 @@
 package health.countersign.member;
 
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Section;
 import health.countersign.ledger.Ledger;
+import health.countersign.member.amend.AmendmentDesk;
 import health.countersign.member.answer.LostOutcomes;
 import health.countersign.member.answer.Resources;
 import health.countersign.member.answer.ReviewDesk;
@@ -24,13 +28,16 @@ import health.countersign.member.seal.AppliedLanes;
 import health.countersign.member.seal.SealDesk;
 import health.countersign.member.store.Database;
 import health.countersign.member.store.MissingContents;
+import health.countersign.member.store.Proposals;
 import health.countersign.member.store.ResourceIndex;
+import health.countersign.member.store.Session;
 import health.countersign.member.submit.Author;
 import health.countersign.member.submit.Reminder;
 import health.countersign.member.submit.Repeater;
 import health.countersign.member.submit.Resubmitter;
 import health.countersign.member.submit.Submitter;
 import health.countersign.member.view.CatchUp;
+import health.countersign.member.view.EpochListener;
 import health.countersign.member.view.LedgerView;
 import health.countersign.member.view.LogEnds;
 import health.countersign.member.view.LostOutcomeDesk;
@@ -54,6 +61,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** One organization at work: it submits, reviews, seals and keeps its view. Lives on the context that makes it. */
 public final class Member {
@@ -92,6 +101,8 @@ public final class Member {
     private final CatchUp catchUp;
     private final LogEnds logEnds;
     private final KeyDesk keys;
+    private final Reviewer reviewer;
+    private final AmendmentDesk amendments;
     private EventConsumer consumer;
 
     public Member(Vertx vertx, MemberIdentity self, RuleBook rules, Tools tools) {
@@ -103,8 +114,7 @@ public final class Member {
         Resources resources = new Resources();
         Author author = new Author(self, resources, tools.clock(), tools.log()::time);
         LostOutcomes lost = new LostOutcomes(tools.outcomesKept());
-        Reviewer reviewer = new Reviewer(self, rules, resources, lost, tools.clock());
-        this.reviews = new ReviewDesk(self, reviewer, work, tools.log(), arrivals);
+        this.reviewer = new Reviewer(self, rules, resources, lost, tools.clock());
         this.time = new TimeDesk(self.id(), tools.log());
         this.lostOutcomes = new LostOutcomeDesk(
                 self,
@@ -117,9 +127,11 @@ public final class Member {
         AppliedLanes lanes = new AppliedLanes(work, self.document().lanes());
         this.seals = new SealDesk(self, work, lanes, tools.log());
         this.view = new LedgerView(self, new LedgerView.Tools(vertx, work, tools.ledger(), arrivals), lanes, seals);
+        this.reviews = new ReviewDesk(self, reviewer, work, tools.log(), arrivals, view::reach);
+        this.amendments = new AmendmentDesk(vertx, self, work, tools.log(), seals);
         this.submitter = new Submitter(vertx, work, author, tools.log(), arrivals, seals::ledgerNanos);
         Resubmitter resubmitter = new Resubmitter(self, author, tools.clock());
-        this.outcomes = new OutcomeDesk(work, arrivals, resubmitter, submitter);
+        this.outcomes = new OutcomeDesk(work, arrivals, resubmitter, submitter, view::reach);
         this.repeater = new Repeater(vertx, work, resubmitter, submitter);
         this.joiner = new CardJoiner(vertx, self, work, submitter);
         this.reminder = new Reminder(vertx, self, work, tools.log());
@@ -127,8 +139,8 @@ public final class Member {
         MemberApi.Way way = new MemberApi.Way(citations, submitter);
         ReadsElsewhere elsewhere = new ReadsElsewhere(vertx, self.id(), tools.outbound(), tools.clock(), Scopes.READS);
         Sentences sentences = new Sentences(rules.catalogue());
-        this.api = new MemberApi(
-                new MemberApi.Inside(self, work, way, elsewhere, arrivals, tools.ledger(), tools.clock(), sentences));
+        this.api = new MemberApi(new MemberApi.Inside(
+                self, work, way, elsewhere, arrivals, tools.ledger(), tools.clock(), sentences, amendments));
         this.fhir = new FhirApi(new FhirApi.Inside(self, work, way, arrivals, tools.clock(), sentences), tools.fhir());
     }
 
@@ -138,6 +150,10 @@ public final class Member {
      */
     public Future<Void> start() {
         return fhir.start(vertx)
+                .compose(v -> work.read(session -> {
+                    self.recall(session);
+                    return null;
+                }))
                 .compose(v -> list())
                 .compose(v -> complete())
                 .compose(v -> listMissing(Optional.empty()))
@@ -151,7 +167,7 @@ public final class Member {
     private Future<Void> follow() {
         String group = "countersign." + self.id() + "." + tools.database().generation();
         Set<Topic> topics = Set.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.OUTCOMES);
-        return view.start()
+        return view.start(new EpochWork())
                 .compose(v -> lostOutcomes.start())
                 .compose(v -> tools.log().consume(group, topics, new Desks()))
                 .map(joined -> {
@@ -160,6 +176,7 @@ public final class Member {
                     repeater.start();
                     joiner.start();
                     keys.start(group + ".keys", () -> catchUp.state() == CatchUp.State.CURRENT);
+                    amendments.start();
                     submitter.start();
                     reminder.start(joined::lanes);
                     return null;
@@ -178,11 +195,7 @@ public final class Member {
     }
 
     private Future<Void> listMissing(Optional<ChangeId> after) {
-        return work.write(session -> new MissingContents(session)
-                        .listEarlier(
-                                after,
-                                header -> self.reads(header.section())
-                                        && header.parties().include(self.id())))
+        return work.write(session -> new MissingContents(session).listEarlier(after, header -> self.reads(header)))
                 .compose(last -> last.isPresent() ? listMissing(last) : Future.succeededFuture());
     }
 
@@ -220,7 +233,50 @@ public final class Member {
         lostOutcomes.stop();
         view.stop();
         Future<Void> left = consumer == null ? Future.succeededFuture() : consumer.close();
-        return Future.join(left, keys.stop()).<Void>mapEmpty().eventually(fhir::stop);
+        return Future.join(left, keys.stop(), amendments.stop())
+                .<Void>mapEmpty()
+                .eventually(fhir::stop);
+    }
+
+    /** Why this service signs nothing, if that is so. */
+    public Optional<String> mute() {
+        if (view.isOutdated()) {
+            return Optional.of("a lane has a form that only a later version of this program reads");
+        }
+        return self.keys(self.epoch()).isPresent()
+                ? Optional.empty()
+                : Optional.of("version %d of the consortium does not name %s with keys that it has"
+                        .formatted(self.epoch().version(), self.id()));
+    }
+
+    /** Lets what is open go on after an epoch. */
+    private final class EpochWork implements EpochListener {
+        @Override
+        public void entering(Session session, int lane) {
+            Epoch epoch = self.rules(session, lane).epoch();
+            ConsortiumDocument before = self.epochs().at(epoch.version() - 1).document();
+            if (lane == 0
+                    && Stream.of(Section.values())
+                            .anyMatch(section -> self.reads(section) && !before.reads(self.id(), section))) {
+                new MissingContents(session).listAgain();
+            }
+            new Proposals(session)
+                    .undecided().stream()
+                            .filter(open -> self.lane(open.card()) == lane)
+                            .forEach(open -> reviewer.renew(session, open.change()));
+        }
+
+        @Override
+        public void entered(int lane) {
+            amendments.look();
+            if (consumer != null) {
+                reminder.lost(lane);
+            }
+            if (lane == 0) {
+                listMissing(Optional.empty());
+                IntStream.range(1, self.document().lanes()).forEach(seals::advanced);
+            }
+        }
     }
 
     /** Gives what the log brings to those whose business it is. */

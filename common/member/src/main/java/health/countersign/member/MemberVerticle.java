@@ -114,7 +114,7 @@ public final class MemberVerticle extends VerticleBase {
                 .log("keys are read");
         MemberIdentity self = new MemberIdentity(
                 settings.organization(),
-                new KeyDirectory(settings.keys(), ed25519).read(),
+                new KeyDirectory(settings.keys(), ed25519).ring(),
                 ConsortiumFile.read(settings.consortium(), ed25519),
                 ed25519);
         database = Database.open(settings.store(), settings.http().timeout());
@@ -147,7 +147,13 @@ public final class MemberVerticle extends VerticleBase {
                 .watch(
                         "ledger",
                         "The ledger does not respond.",
-                        () -> ledger.heights(first).mapEmpty());
+                        () -> ledger.heights(first).mapEmpty())
+                .watch(
+                        "membership",
+                        "This service cannot sign: it is no member, lacks its keys, or must be upgraded.",
+                        () -> vertx.executeBlocking(() -> member.mute(), false)
+                                .compose(why ->
+                                        why.map(Future::<Void>failedFuture).orElseGet(Future::succeededFuture)));
         Duration outcomesKept = settings.kafka().retention();
         member = new Member(
                 vertx,

@@ -218,7 +218,7 @@ final class Laptop {
     Outbox.Parcel signWithoutSending(String organization, Submission submission) throws Exception {
         OrganizationId id = new OrganizationId(organization);
         MemberIdentity self =
-                new MemberIdentity(id, founding.keys(id).read(), founded.consortium(), Ed25519.preferred());
+                new MemberIdentity(id, founding.keys(id).ring(), founded.consortium(), Ed25519.preferred());
         try (Database database = Database.open(stores.apply(id))) {
             Author author = new Author(self, new Resources(), WallClock.system());
             return database.write(session -> author.sign(session, submission)).get();

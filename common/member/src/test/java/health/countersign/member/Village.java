@@ -19,6 +19,7 @@ import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.Agreement;
 import health.countersign.member.keys.ConsortiumFounding;
 import health.countersign.member.keys.ConsortiumFounding.Founded;
+import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.review.RuleBook;
 import health.countersign.member.review.RuleSettings;
 import health.countersign.member.review.SectionTable;
@@ -75,6 +76,11 @@ public final class Village implements AutoCloseable {
                     EventCodec.decode(parcel.record().array()).get(0);
         }
 
+        /** Its keys of the latest epoch. */
+        public OrganizationKeys keys() {
+            return self.keys(self.epoch()).orElseThrow();
+        }
+
         /** Takes a proposal from the log. */
         public Optional<Answer> take(ProposalSubmitted submitted) {
             return write(session -> reviewer.take(session, submitted, NOW));
@@ -101,7 +107,7 @@ public final class Village implements AutoCloseable {
         RuleBook rules = RuleBook.of(SharedRules.all(settings), settings);
         for (var organization : founded.consortium().document().organizations()) {
             OrganizationId id = organization.id();
-            MemberIdentity self = new MemberIdentity(id, founding.keys(id).read(), founded.consortium(), ed25519);
+            MemberIdentity self = new MemberIdentity(id, founding.keys(id).ring(), founded.consortium(), ed25519);
             Database database = Database.open(stores.apply(id));
             Resources resources = new Resources();
             houses.put(

@@ -78,7 +78,7 @@ public final class ValidatorVerticle extends VerticleBase {
         if (!stopped) {
             lanes = LaneStreams.start(
                     vertx,
-                    () -> LaneTopology.of(consortium, verifier, settings.pace(), board, writer::lane),
+                    () -> LaneTopology.of(consortium, verifier, settings.pace(), board, writer::lane, writer.epochs()),
                     settings.streams(),
                     settings.kafka());
             lanes.onFailure(failure -> LOG.atError().setCause(failure).log("failed to start processing the lanes"));

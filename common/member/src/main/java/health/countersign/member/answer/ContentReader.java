@@ -27,7 +27,7 @@ public final class ContentReader {
 
     /** Reads the content of a change, as far as this organization may. */
     public Reading read(Header header, Optional<Bytes> ciphertext) {
-        if (!self.reads(header.section()) || !header.parties().include(self.id())) {
+        if (!self.reads(header.section()) || (ciphertext.isEmpty() && !self.isAmong(header.parties()))) {
             return new Reading.Closed();
         }
         Optional<SectionKeys> keys = new SectionKeyTable(session)

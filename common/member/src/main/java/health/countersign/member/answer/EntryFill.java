@@ -35,9 +35,7 @@ public final class EntryFill {
         List<Stored> entries = keys(header)
                 .map(keys -> commit(proposal, entries(proposal), keys))
                 .orElse(List.of());
-        if (entries.isEmpty()
-                && self.reads(header.section())
-                && header.parties().include(self.id())) {
+        if (entries.isEmpty() && self.reads(header)) {
             new MissingContents(session).add(proposal.id(), header.card(), header.section());
         }
     }

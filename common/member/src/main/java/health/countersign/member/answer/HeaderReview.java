@@ -2,14 +2,17 @@ package health.countersign.member.answer;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Finding;
+import health.countersign.domain.Form;
+import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.UnsatisfiablePolicyException;
-import health.countersign.member.identity.MemberIdentity;
+import health.countersign.ledger.Rules;
 import health.countersign.member.store.Cards;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.ProposalState;
@@ -27,11 +30,11 @@ import java.util.Optional;
 final class HeaderReview {
     private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(10);
 
-    private final MemberIdentity self;
+    private final Rules rules;
     private final Session session;
 
-    HeaderReview(MemberIdentity self, Session session) {
-        this.self = self;
+    HeaderReview(Rules rules, Session session) {
+        this.rules = rules;
         this.session = session;
     }
 
@@ -56,19 +59,19 @@ final class HeaderReview {
     }
 
     private Optional<RefusalReason> terms(Header header) {
-        if (!header.consortium().equals(self.document().version())) {
+        if (rules.epoch().at(header.consortium()).isEmpty()) {
             return Optional.of(RefusalReason.CONSORTIUM_CHANGED);
         }
-        if (!self.check().policies().names(header)) {
+        if (!rules.check().policies().names(header)) {
             return Optional.of(RefusalReason.POLICY_OTHER);
         }
-        boolean entitled = self.document().writes(header.author(), header.section())
-                && header.parties().include(header.author());
+        boolean entitled = rules.document().writes(header.author(), header.section())
+                && rules.epoch().names(header.parties(), header.author());
         if (!entitled) {
             return Optional.of(RefusalReason.AUTHOR_NOT_ENTITLED);
         }
         try {
-            self.check().policies().resolve(header);
+            rules.check().policies().resolve(header);
             return Optional.empty();
         } catch (UnsatisfiablePolicyException nobodyCan) {
             return Optional.of(RefusalReason.POLICY_UNSATISFIABLE);
@@ -86,22 +89,53 @@ final class HeaderReview {
     }
 
     private Optional<RefusalReason> card(Header header) {
-        TouchKey opening = TouchKey.structural(header.card(), TouchKey.CARD);
+        if (header.handover().isPresent()
+                && !mayHandOver(header, header.handover().get())) {
+            return Optional.of(RefusalReason.HANDOVER_UNFIT);
+        }
         if (header.opensCard()) {
             boolean first = header.section() == Section.IDENTITY && header.startsSection();
             return first ? Optional.empty() : Optional.of(RefusalReason.CARD_NOT_OPEN);
         }
-        if (header.touches().stream().anyMatch(touch -> touch.key().equals(opening))) {
+        if (header.handover().isEmpty() && header.structural(TouchKey.CARD).isPresent()) {
             return Optional.of(RefusalReason.CARD_ALREADY_OPEN);
         }
         Optional<Parties> parties = new Cards(session).partiesSoon(header.card());
         if (parties.isEmpty()) {
             return Optional.of(RefusalReason.CARD_NOT_OPEN);
         }
-        if (!parties.get().equals(header.parties())) {
+        if (!parties.get().equals(header.parties()) && !followsHandover(header)) {
             return Optional.of(RefusalReason.PARTIES_DIFFER);
         }
         return sectionHasKeys(header) ? Optional.empty() : Optional.of(RefusalReason.SECTION_WITHOUT_KEYS);
+    }
+
+    /** Its new parties are members, and could hand the card on. */
+    private boolean mayHandOver(Header header, Handover handover) {
+        Epoch epoch = rules.epoch();
+        return rules.check().mayHandOver(header)
+                && epoch.members().containsAll(handover.parties())
+                && epoch.canBeWritten(Section.IDENTITY, Parties.of(handover.parties()));
+    }
+
+    /** Its author has seen a handover on the ledger that is still open here. */
+    private boolean followsHandover(Header header) {
+        return header.requires().stream()
+                .flatMap(need -> new Proposals(session).find(need).stream())
+                .filter(need -> !need.state().isFinal() && need.header().card().equals(header.card()))
+                .anyMatch(need -> need.header().handover().isPresent()
+                        && need.header().newParties().equals(Optional.of(header.parties())));
+    }
+
+    /**
+     * Whether the consortium or the card's parties have changed under a change. Nobody is to blame for that, so nobody
+     * refuses it: the validator rejects it, and its author proposes it again.
+     */
+    boolean isOvertaken(Header header) {
+        return rules.epoch().outdates(header)
+                || (rules.epoch().allows(Form.HANDOVER)
+                        && Handovers.overtook(session, header)
+                        && !followsHandover(header));
     }
 
     private boolean sectionHasKeys(Header header) {

@@ -12,7 +12,8 @@ public enum RefusalReason {
     AUTHOR_NOT_ENTITLED("The author may not write this section, or is no party of the card."),
     POLICY_UNSATISFIABLE(
             "The parties of the card cannot endorse the change, or could without a reader of its section."),
-    PARTIES_DIFFER("The change names other parties than the card was opened with."),
+    PARTIES_DIFFER("The change names other parties than its card has."),
+    HANDOVER_UNFIT("The card cannot be handed to these parties: not all are members, or they could not change it."),
     CARD_NOT_OPEN("The card is not open, and the change does not open it."),
     CARD_ALREADY_OPEN("The card is already open."),
     SECTION_WITHOUT_KEYS("The section has no keys yet, and the change does not bring them."),

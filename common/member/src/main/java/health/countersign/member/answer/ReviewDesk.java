@@ -5,6 +5,7 @@ import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Proposal;
 import health.countersign.member.identity.Arrivals;
+import health.countersign.member.identity.LedgerEnds;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.Work;
 import health.countersign.member.store.Session;
@@ -13,23 +14,35 @@ import health.countersign.platform.log.LanePoll;
 import health.countersign.platform.log.PoisonException;
 import health.countersign.platform.log.Recorded;
 import health.countersign.platform.log.Topic;
+import health.countersign.platform.operations.WallClock;
 import io.vertx.core.Future;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Reviews what comes in the log, and sends all answers to one poll of a lane together. */
 public final class ReviewDesk {
     /** Reviews in one piece of work of the writer; submissions wait that long at most. */
     private static final int PIECE = 50;
 
+    /** By so much this organization's ledger node may lag behind the others. */
+    private static final Duration NODES_DIFFER = Duration.ofSeconds(5);
+
+    private static final long AGAIN_MILLIS = 500;
+
     private final MemberIdentity self;
+    private final LedgerEnds ledger;
     private final Reviewer reviewer;
     private final Soundness soundness;
     private final Work work;
     private final EventLog log;
     private final Arrivals arrivals;
 
-    public ReviewDesk(MemberIdentity self, Reviewer reviewer, Work work, EventLog log, Arrivals arrivals) {
+    public ReviewDesk(
+            MemberIdentity self, Reviewer reviewer, Work work, EventLog log, Arrivals arrivals, LedgerEnds ledger) {
+        this.ledger = ledger;
         this.self = self;
         this.reviewer = reviewer;
         this.soundness = new Soundness(self);
@@ -40,7 +53,7 @@ public final class ReviewDesk {
 
     /** Takes in and answers the proposals of a poll; answers are kept before they are sent. */
     public Future<Void> handle(LanePoll poll) {
-        return answer(poll).compose(answers -> {
+        return awaitEpochs(poll).compose(v -> answer(poll)).compose(answers -> {
             List<Proposal> proposals = poll.events()
                     .map(event -> ((ProposalSubmitted) event).proposal())
                     .toList();
@@ -48,6 +61,30 @@ public final class ReviewDesk {
             proposals.forEach(proposal -> arrivals.tell(proposal.id()));
             return send(poll.lane(), answers);
         });
+    }
+
+    /** An author may have seen an epoch first. What names a version that does not come is not waited for again. */
+    private Future<Void> awaitEpochs(LanePoll poll) {
+        return lastAhead(poll).isEmpty()
+                ? Future.succeededFuture()
+                : ledger.reach(0)
+                        .compose(v -> lastAhead(poll)
+                                .filter(recorded -> isRecent(recorded.appendTime()))
+                                .map(recent -> work.after(AGAIN_MILLIS).compose(later -> awaitEpochs(poll)))
+                                .orElseGet(Future::succeededFuture));
+    }
+
+    private static boolean isRecent(Instant appended) {
+        return Duration.between(appended, WallClock.system().instant()).abs().compareTo(NODES_DIFFER) < 0;
+    }
+
+    private Optional<Recorded> lastAhead(LanePoll poll) {
+        long known = self.epoch().version();
+        return poll.records().stream()
+                .filter(recorded -> recorded.events().stream()
+                        .anyMatch(event -> event instanceof ProposalSubmitted submitted
+                                && submitted.proposal().header().consortium().version() > known))
+                .reduce((earlier, later) -> later);
     }
 
     private Future<List<Answer>> answer(LanePoll poll) {

@@ -10,13 +10,16 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Finding;
 import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
+import health.countersign.ledger.Rules;
 import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.review.ReviewVerdict;
 import health.countersign.member.review.RuleBook;
 import health.countersign.member.store.Answers;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.ContentState;
 import health.countersign.member.store.Entries;
+import health.countersign.member.store.MissingContents;
 import health.countersign.member.store.ProposalState;
 import health.countersign.member.store.Proposals;
 import health.countersign.member.store.Session;
@@ -34,15 +37,15 @@ public final class Reviewer {
     private static final Logger LOG = LoggerFactory.getLogger(Reviewer.class);
 
     private final MemberIdentity self;
-    private final RuleBook rules;
+    private final RuleBook book;
     private final Resources resources;
     private final LostOutcomes lost;
     private final InstantSource clock;
 
     /** @param resources the parsed entries that reviews share; touched by the store's writer only */
-    public Reviewer(MemberIdentity self, RuleBook rules, Resources resources, LostOutcomes lost, InstantSource clock) {
+    public Reviewer(MemberIdentity self, RuleBook book, Resources resources, LostOutcomes lost, InstantSource clock) {
         this.self = self;
-        this.rules = rules;
+        this.book = book;
         this.resources = resources;
         this.lost = lost;
         this.clock = clock;
@@ -63,15 +66,56 @@ public final class Reviewer {
         if (!lost.ended(self.lane(header.card()), header)) {
             proposals.logged(submitted.proposal(), appended);
         }
-        return proposals.state(change).filter(ProposalState::isFinal).isPresent()
-                ? Optional.empty()
-                : new Answers(session).own(change);
+        if (proposals.state(change).filter(ProposalState::isFinal).isPresent()) {
+            return Optional.empty();
+        }
+        return self.epoch().version() > 1 ? renew(session, change) : new Answers(session).own(change);
+    }
+
+    /**
+     * The answer to an open proposal as it counts in the epoch of its lane: the same as before, signed again if this
+     * organization has a new key, or its first if it had no key.
+     */
+    public Optional<Answer> renew(Session session, ChangeId change) {
+        StoredProposal stored = new Proposals(session).find(change).orElseThrow();
+        Header header = stored.header();
+        Rules rules = rules(session, header);
+        Optional<Answer> before = new Answers(session).own(change);
+        if (before.isPresent()) {
+            return rules.check().signed(before.get()) ? before : signAgain(session, rules, header, before.get());
+        }
+        HeaderReview review = new HeaderReview(rules, session);
+        if (!answers(header) || review.isOvertaken(header)) {
+            return Optional.empty();
+        }
+        List<Finding> findings = review.review(header, stored.appended().orElseGet(clock::instant), clock.instant());
+        return findings.isEmpty()
+                ? answer(session, stored.proposal(), stored.ciphertext())
+                : say(session, stored.proposal(), Basis.HEADER, new ReviewVerdict(findings, List.of()));
+    }
+
+    private Optional<Answer> signAgain(Session session, Rules rules, Header header, Answer before) {
+        Optional<Answer> again = self.keys(rules.epoch())
+                .map(keys -> self.sign(keys, before.signedBytes(header.consortium())))
+                .map(signature -> before.fold(
+                        was -> new Answer.Approval(was.change(), self.id(), was.basis(), was.remarks(), signature),
+                        was -> new Answer.Refusal(was.change(), self.id(), was.reasons(), signature)));
+        again.ifPresent(new Answers(session)::replaceOwn);
+        return again;
+    }
+
+    /** Those of its lane; its author may have seen the lane's next epoch first. */
+    private Rules rules(Session session, Header header) {
+        Rules lane = self.rules(session, self.lane(header.card()));
+        long made = Math.min(header.consortium().version(), self.epoch().version());
+        return made > lane.version() ? self.epochs().at(made) : lane;
     }
 
     private Optional<Answer> takeNew(Session session, ProposalSubmitted submitted, Instant appended) {
         Proposal proposal = submitted.proposal();
         Header header = proposal.header();
-        boolean reader = self.reads(header.section()) && header.parties().include(self.id());
+        boolean reader = self.reads(header) || new MissingContents(session).has(proposal.id());
+        new KeyIntake(self, session).takeIndexKeys(submitted);
         Optional<Bytes> ciphertext = reader ? Optional.of(submitted.ciphertext()) : Optional.empty();
         List<Finding> keys = reader ? new KeyIntake(self, session).take(submitted) : List.of();
         Proposals proposals = new Proposals(session);
@@ -84,15 +128,10 @@ public final class Reviewer {
                     ? say(session, proposal, Basis.HEADER, new ReviewVerdict(List.of(), List.of()))
                     : Optional.empty();
         }
-        List<Finding> findings = new HeaderReview(self, session).review(header, appended, clock.instant());
+        HeaderReview review = new HeaderReview(rules(session, header), session);
+        List<Finding> findings = review.review(header, appended, clock.instant());
         proposals.add(proposal, ProposalState.PENDING, content, Optional.of(appended), ciphertext);
-        Optional<Event> early = proposals.takeEarlyOutcome(proposal.id());
-        if (early.isPresent()) {
-            proposals.ended(early.get());
-            return Optional.empty();
-        }
-        if (lost.ended(self.lane(header.card()), header)) {
-            proposals.endedUnheard(proposal.id());
+        if (hasEnded(proposals, proposal) || review.isOvertaken(header)) {
             return Optional.empty();
         }
         if (!findings.isEmpty()) {
@@ -101,6 +140,20 @@ public final class Reviewer {
         return keys.isEmpty()
                 ? answer(session, proposal, ciphertext)
                 : say(session, proposal, Basis.CONTENT, new ReviewVerdict(keys, List.of()));
+    }
+
+    /** Whether a new proposal had ended before the log showed it here; then it is ended in the store. */
+    private boolean hasEnded(Proposals proposals, Proposal proposal) {
+        Optional<Event> early = proposals.takeEarlyOutcome(proposal.id());
+        if (early.isPresent()) {
+            proposals.ended(early.get());
+            return true;
+        }
+        boolean unheard = lost.ended(self.lane(proposal.header().card()), proposal.header());
+        if (unheard) {
+            proposals.endedUnheard(proposal.id());
+        }
+        return unheard;
     }
 
     /** Answers an open proposal that waited for the keys of its section, if it has no answer yet. */
@@ -135,7 +188,7 @@ public final class Reviewer {
     /** In doubt a change is refused: a rule that breaks on a hostile content must not stop the lane. */
     private ReviewVerdict judge(Session session, Proposal proposal, Reading.Opened opened) {
         try {
-            return new ContentReview(self, rules, session, resources).review(proposal.header(), opened);
+            return new ContentReview(self, book, session, resources).review(proposal.header(), opened);
         } catch (StoreException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -151,33 +204,34 @@ public final class Reviewer {
         return new ReviewVerdict(List.of(reason.finding()), List.of());
     }
 
-    /** Signs and keeps the answer, if this organization is another party of the card. */
+    /** Signs and keeps the answer, if this organization is another party of the card and has its keys. */
     private Optional<Answer> say(Session session, Proposal proposal, Basis basis, ReviewVerdict verdict) {
         if (!answers(proposal.header())) {
             return Optional.empty();
         }
-        Answer answer = verdict.approves()
-                ? approval(proposal, basis, limited(verdict.remarks()))
-                : refusal(proposal, limited(verdict.refusals()));
-        new Answers(session).addOwn(answer);
-        return Optional.of(answer);
+        Optional<Answer> answer = self.keys(rules(session, proposal.header()).epoch())
+                .map(keys -> verdict.approves()
+                        ? approval(keys, proposal, basis, limited(verdict.remarks()))
+                        : refusal(keys, proposal, limited(verdict.refusals())));
+        answer.ifPresent(new Answers(session)::addOwn);
+        return answer;
     }
 
     /** Every other party answers; whose answers decide is for the policy to say. */
     private boolean answers(Header header) {
-        return !header.author().equals(self.id()) && header.parties().include(self.id());
+        return !header.author().equals(self.id()) && self.isAmong(header.parties());
     }
 
-    private Answer approval(Proposal proposal, Basis basis, List<Finding> remarks) {
-        ConsortiumVersion version = self.document().version();
+    private Answer approval(OrganizationKeys keys, Proposal proposal, Basis basis, List<Finding> remarks) {
+        ConsortiumVersion version = proposal.header().consortium();
         byte[] bytes = Answer.Approval.signedBytes(version, proposal.id(), self.id(), basis, remarks);
-        return new Answer.Approval(proposal.id(), self.id(), basis, remarks, self.sign(bytes));
+        return new Answer.Approval(proposal.id(), self.id(), basis, remarks, self.sign(keys, bytes));
     }
 
-    private Answer refusal(Proposal proposal, List<Finding> reasons) {
-        ConsortiumVersion version = self.document().version();
+    private Answer refusal(OrganizationKeys keys, Proposal proposal, List<Finding> reasons) {
+        ConsortiumVersion version = proposal.header().consortium();
         byte[] bytes = Answer.Refusal.signedBytes(version, proposal.id(), self.id(), reasons);
-        return new Answer.Refusal(proposal.id(), self.id(), reasons, self.sign(bytes));
+        return new Answer.Refusal(proposal.id(), self.id(), reasons, self.sign(keys, bytes));
     }
 
     private static List<Finding> limited(List<Finding> findings) {

@@ -1,6 +1,8 @@
 package health.countersign.member.answer;
 
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
@@ -9,8 +11,10 @@ import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.WrappingKey;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Whether what stands in the log is what its author sent. What is not bound by the header can be altered by
@@ -32,36 +36,55 @@ final class Soundness {
         if (self.lane(header.card()) != lane) {
             return Optional.of("lane-wrong");
         }
-        if (!self.check().authored(submitted.proposal())) {
+        if (self.epoch().version() > 1
+                && header.consortium().version() > self.epoch().version()) {
+            return Optional.of("version-unknown");
+        }
+        if (!self.epochs().authored(submitted.proposal())) {
             return Optional.of("signature-invalid");
         }
         if (!submitted.ciphertext().digest().equals(header.content().ciphertext())) {
             return Optional.of("ciphertext-other");
         }
-        return wrapsFit(submitted.wraps(), header) ? Optional.empty() : Optional.of("wraps-other");
+        Epoch made = self.epochs()
+                .at(Math.min(header.consortium().version(), self.epoch().version()))
+                .epoch();
+        Map<Boolean, List<Wrap>> wraps = submitted.wraps().stream()
+                .collect(Collectors.partitioningBy(wrap -> wrap.section() == header.section()));
+        return wrapsFit(wraps.get(true), header, made) && handsOver(wraps.get(false), header, made)
+                ? Optional.empty()
+                : Optional.of("wraps-other");
+    }
+
+    /** Of other sections only a handover has keys: index keys, for its parties. */
+    private boolean handsOver(List<Wrap> wraps, Header header, Epoch made) {
+        List<OrganizationId> parties = header.handover().map(Handover::parties).orElse(List.of());
+        return wraps.stream()
+                .allMatch(wrap -> wrap.purpose() == Wrap.Purpose.INDEX
+                        && parties.contains(wrap.reader())
+                        && fits(wrap, header, made));
     }
 
     /**
-     * A start brings both keys, the same to every reader, signed by its author; nothing else brings keys. A reader can
+     * A change that gives its section keys brings both, the same to every reader, signed by its author. A reader can
      * open its own wraps only, so all go by the key ids that the wraps name.
      */
-    private boolean wrapsFit(List<Wrap> wraps, Header header) {
-        if (!header.startsSection()) {
+    private boolean wrapsFit(List<Wrap> wraps, Header header, Epoch made) {
+        if (!header.bringsKeys()) {
             return wraps.isEmpty();
         }
         Set<Place> wanted = new HashSet<>();
-        for (OrganizationId reader : self.document().readers(header.section(), header.parties())) {
+        for (OrganizationId reader : made.readers(header.section(), header.parties())) {
             for (Wrap.Purpose purpose : Wrap.Purpose.values()) {
                 wanted.add(new Place(reader, purpose));
             }
         }
-        Organization author = self.document().organization(header.author()).orElseThrow();
         return wraps.size() == wanted.size()
                 && wraps.stream()
                         .map(wrap -> new Place(wrap.reader(), wrap.purpose()))
                         .allMatch(wanted::remove)
                 && indexKeys(wraps) <= 1
-                && wraps.stream().allMatch(wrap -> fits(wrap, header, author));
+                && wraps.stream().allMatch(wrap -> fits(wrap, header, made));
     }
 
     private static long indexKeys(List<Wrap> wraps) {
@@ -72,9 +95,9 @@ final class Soundness {
                 .count();
     }
 
-    private boolean fits(Wrap wrap, Header header, Organization author) {
+    private boolean fits(Wrap wrap, Header header, Epoch made) {
+        Organization author = made.document().organization(header.author()).orElseThrow();
         return wrap.card().equals(header.card())
-                && wrap.section() == header.section()
                 && wrap.consortium().equals(header.consortium())
                 && (wrap.purpose() == Wrap.Purpose.INDEX
                         || wrap.key().equals(header.content().key()))

@@ -1,6 +1,8 @@
 package health.countersign.member.answer;
 
+import health.countersign.domain.BatchCondition;
 import health.countersign.domain.Event.ProposalRejected;
+import health.countersign.domain.Rejection;
 import health.countersign.domain.Rejection.RequirementRejected;
 import health.countersign.member.store.ProposalState;
 import health.countersign.member.store.Proposals;
@@ -20,16 +22,32 @@ public final class Undecided {
                 && ended(session, proposal);
     }
 
-    /** Whether a proposal expired, or was rejected only because one that it requires did. */
+    /** Whether a proposal expired or was overtaken, or was rejected only because one that it requires was. */
     public static boolean ended(Session session, StoredProposal proposal) {
         Optional<StoredProposal> cause = Optional.of(proposal);
         while (cause.isPresent() && cause.get().state() == ProposalState.REJECTED) {
-            cause = cause.get()
-                    .outcome()
-                    .map(event -> ((ProposalRejected) event).rejection())
+            Optional<Rejection> rejection = cause.get().outcome().map(event -> ((ProposalRejected) event).rejection());
+            if (rejection.filter(Undecided::tellsOfLedger).isPresent() && isOvertaken(session, cause.get())) {
+                return true;
+            }
+            cause = rejection
                     .filter(RequirementRejected.class::isInstance)
-                    .flatMap(rejection -> new Proposals(session).find(((RequirementRejected) rejection).requirement()));
+                    .flatMap(required -> new Proposals(session).find(((RequirementRejected) required).requirement()));
         }
         return cause.filter(last -> last.state() == ProposalState.EXPIRED).isPresent();
+    }
+
+    /** Whether a rejection says that the ledger holds an epoch or a handover that came first. */
+    public static boolean tellsOfLedger(Rejection rejection) {
+        return rejection instanceof Rejection.ConsortiumChanged
+                || (rejection instanceof Rejection.Unsealable unsealable
+                        && unsealable.condition() == BatchCondition.PARTIES);
+    }
+
+    private static boolean isOvertaken(Session session, StoredProposal rejected) {
+        return Handovers.overtook(session, rejected.header())
+                || rejected.outcome()
+                        .filter(event -> ((ProposalRejected) event).rejection() instanceof Rejection.ConsortiumChanged)
+                        .isPresent();
     }
 }

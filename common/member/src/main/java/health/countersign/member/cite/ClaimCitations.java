@@ -138,7 +138,7 @@ public final class ClaimCitations {
         Parties parties = new Cards(session).partiesSoon(card).orElse(Parties.ALL);
         self.document().organizations().stream()
                 .map(organization -> organization.id())
-                .filter(id -> parties.include(id) && self.document().reads(id, Section.MEDICAL))
+                .filter(id -> self.epoch().names(parties, id) && self.document().reads(id, Section.MEDICAL))
                 .forEach(authors::add);
         return List.copyOf(authors);
     }

@@ -30,8 +30,8 @@ record Horizon(Predicate<Section> reads, boolean behind, UnaryOperator<String> n
         return new Horizon(
                 self::reads,
                 behind,
-                id -> self.document()
-                        .organization(new OrganizationId(id))
+                id -> self.epoch()
+                        .everMember(new OrganizationId(id))
                         .map(Organization::name)
                         .orElse(id));
     }

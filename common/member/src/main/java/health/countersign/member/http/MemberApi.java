@@ -2,6 +2,7 @@ package health.countersign.member.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.ledger.Ledger;
+import health.countersign.member.amend.AmendmentDesk;
 import health.countersign.member.cite.ClaimCitations;
 import health.countersign.member.identity.Arrivals;
 import health.countersign.member.identity.MemberIdentity;
@@ -39,7 +40,8 @@ public final class MemberApi {
             Arrivals arrivals,
             Ledger ledger,
             InstantSource clock,
-            Sentences sentences) {}
+            Sentences sentences,
+            AmendmentDesk amendments) {}
 
     public MemberApi(Inside inside) {
         MemberIdentity self = inside.self();

@@ -6,7 +6,6 @@ import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.Work;
 import health.countersign.member.reads.NamelessReads;
 import health.countersign.member.reads.ReadsElsewhere;
-import health.countersign.member.store.Cards;
 import health.countersign.member.store.EarlierReads;
 import health.countersign.member.store.Session;
 import health.countersign.platform.auth.Caller;
@@ -85,11 +84,7 @@ final class NamelessReadsApi {
 
     /** Whoever takes no part in a card is neither told nor asked about it. */
     private void requireParty(Session session, CardId card, OrganizationId organization) {
-        boolean party = new Cards(session)
-                .parties(card)
-                .filter(parties -> parties.include(organization) && parties.include(self.id()))
-                .isPresent();
-        if (!party || self.document().organization(organization).isEmpty()) {
+        if (!self.shares(session, card, organization)) {
             throw Problems.notFound().exception();
         }
     }

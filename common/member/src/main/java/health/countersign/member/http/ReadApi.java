@@ -226,7 +226,7 @@ final class ReadApi {
             if (wait) {
                 return arrival.compose(v -> report(change, until));
             }
-            return report.filter(found -> found.header().parties().include(self.id()))
+            return report.filter(found -> self.isAmong(found.header().parties()))
                     .map(Future::succeededFuture)
                     .orElseGet(() -> Future.failedFuture(Problems.notFound().exception()));
         });

@@ -9,6 +9,7 @@ import health.countersign.member.identity.Work;
 import health.countersign.member.store.Outbox.Parcel;
 import health.countersign.member.store.Repeats;
 import health.countersign.member.store.Session;
+import health.countersign.member.submit.HandoverReader;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.SubmissionReader;
 import health.countersign.member.submit.Submitter;
@@ -26,7 +27,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * The endpoints for changes: {@code POST /v1/cards} opens a card, {@code POST /v1/cards/{card}/changes} changes one.
+ * The endpoints for changes: {@code POST /v1/cards} opens a card, {@code POST /v1/cards/{card}/changes} changes one,
+ * {@code POST /v1/cards/{card}/parties} hands one over.
  */
 final class SubmitApi {
     private final MemberIdentity self;
@@ -48,19 +50,25 @@ final class SubmitApi {
     void mount(Router router) {
         router.post("/v1/cards").handler(this::open);
         router.post("/v1/cards/:card/changes").handler(this::change);
+        router.post("/v1/cards/:card/parties").handler(this::handOver);
     }
 
     private void open(RoutingContext context) {
         CardId card = CardId.random();
-        submit(context, body -> body.opening(card));
+        submit(context, body -> read(body, reader -> reader.opening(card)));
     }
 
     private void change(RoutingContext context) {
         CardId card = Requests.card(context);
-        submit(context, body -> body.change(card));
+        submit(context, body -> read(body, reader -> reader.change(card)));
     }
 
-    private void submit(RoutingContext context, Function<SubmissionReader, Submission> reader) {
+    private void handOver(RoutingContext context) {
+        CardId card = Requests.card(context);
+        submit(context, body -> new Wish(HandoverReader.read(self, card, body), true));
+    }
+
+    private void submit(RoutingContext context, Function<byte[], Wish> reader) {
         Caller caller = Requests.own(context, Scopes.WRITE, self.id());
         JsonBody.requireJson(context);
         idempotency
@@ -70,14 +78,11 @@ final class SubmitApi {
     }
 
     private Future<Answer> submit(
-            RoutingContext context,
-            Caller caller,
-            Function<SubmissionReader, Submission> reader,
-            Idempotency.Keeper keeper) {
+            RoutingContext context, Caller caller, Function<byte[], Wish> reader, Idempotency.Keeper keeper) {
         byte[] body = JsonBody.bytes(context);
         BiConsumer<Session, Parcel> also = (session, parcel) -> keeper.keep(session, parcel.change(), accepted(parcel));
         Optional<String> purpose = Purpose.of(context.request());
-        return work.compute(() -> read(body, reader))
+        return work.compute(() -> reader.apply(body))
                 .compose(wish -> citations
                         .complete(wish.submission(), purpose)
                         .compose(whole -> submitter.submit(whole, also.andThen(wish::keep)))

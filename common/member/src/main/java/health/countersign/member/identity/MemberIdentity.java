@@ -1,52 +1,49 @@
 package health.countersign.member.identity;
 
-import health.countersign.domain.BatchCheck;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.domain.Signature;
 import health.countersign.domain.SignatureVerifier;
-import health.countersign.ledger.LaneTransactions;
+import health.countersign.domain.Wrap;
+import health.countersign.ledger.Epochs;
 import health.countersign.ledger.RememberingVerifier;
+import health.countersign.ledger.Rules;
 import health.countersign.ledger.Verifier;
+import health.countersign.member.keys.KeyRing;
 import health.countersign.member.keys.OrganizationKeys;
+import health.countersign.member.store.Amendments;
+import health.countersign.member.store.Cards;
+import health.countersign.member.store.Session;
+import java.util.Optional;
 
-/** Which organization this is, what it signs with, and by which document it judges. */
+/** Which organization this is, what it signs with, and by which version of the consortium it judges. */
 public final class MemberIdentity {
     private static final int VERDICTS = 50_000;
 
     private final OrganizationId id;
-    private final OrganizationKeys keys;
+    private final KeyRing keys;
     private final Consortium consortium;
     private final RememberingVerifier signatures;
-    private final BatchCheck check;
     private final Verifier verifier;
-    private final LaneTransactions transactions;
 
     /**
-     * An organization of a consortium.
+     * An organization of a consortium, or one that is about to join it.
      *
-     * @throws IllegalArgumentException if the document does not name it with these keys
+     * @throws IllegalArgumentException if it is a founder, and has neither the keys of the founding nor later ones
      */
-    public MemberIdentity(OrganizationId id, OrganizationKeys keys, Consortium consortium, SignatureVerifier verifier) {
+    public MemberIdentity(OrganizationId id, KeyRing keys, Consortium consortium, SignatureVerifier verifier) {
         this.id = id;
         this.keys = keys;
         this.consortium = consortium;
         this.signatures = new RememberingVerifier(verifier, VERDICTS);
-        this.check = new BatchCheck(Epoch.first(consortium.document()), signatures);
         this.verifier = new Verifier(consortium, signatures);
-        this.transactions = new LaneTransactions(consortium.document());
-        boolean named = consortium
-                .document()
-                .organization(id)
-                .filter(own -> own.keys().approval().equals(keys.approval().publicKey())
-                        && own.keys().seal().equals(keys.seal().publicKey())
-                        && own.keys().wrapping().equals(keys.wrapping().publicKey()))
-                .isPresent();
-        if (!named) {
+        if (consortium.document().organization(id).isPresent() && keys(epoch()).isEmpty() && !keys.hasLaterKeys()) {
             throw new IllegalArgumentException("the keys of " + id + " are not the ones in the consortium document");
         }
     }
@@ -55,22 +52,57 @@ public final class MemberIdentity {
         return id;
     }
 
-    public OrganizationKeys keys() {
-        return keys;
-    }
-
+    /** As it was founded. */
     public Consortium consortium() {
         return consortium;
     }
 
-    public ConsortiumDocument document() {
-        return consortium.document();
+    public Epochs epochs() {
+        return verifier.epochs();
     }
 
-    /** Signs a statement with the approval key; nobody here need verify that signature again. */
-    public Signature sign(byte[] statement) {
-        Signature signature = keys.approval().sign(statement);
-        signatures.know(keys.approval().publicKey(), statement, signature);
+    /** The latest that lane 0 has entered; other lanes follow it within moments. */
+    public Epoch epoch() {
+        return epochs().latest().epoch();
+    }
+
+    /** That of the latest epoch. */
+    public ConsortiumDocument document() {
+        return epoch().document();
+    }
+
+    /** Learns the epochs that the store has, from an earlier run or from another replica. */
+    public void recall(Session session) {
+        new Amendments(session).after(epoch().version()).forEach(epochs()::enter);
+    }
+
+    /** What holds on a lane, as far as the session shows it. */
+    public Rules rules(Session session, int lane) {
+        return rulesOf(session, new Amendments(session).version(lane));
+    }
+
+    /** What holds in a version that a lane of the store has entered. */
+    public Rules rulesOf(Session session, long version) {
+        if (version > epoch().version()) {
+            recall(session);
+        }
+        return epochs().at(version);
+    }
+
+    /** The keys that an epoch names for this organization; nothing if it is no member then, or does not have them. */
+    public Optional<OrganizationKeys> keys(Epoch epoch) {
+        return epoch.document().organization(id).flatMap(own -> keys.of(own.keys()));
+    }
+
+    /** The key in a wrap, if it is for a key that this organization has or had. */
+    public Optional<byte[]> unwrap(Wrap wrap) {
+        return keys.unwrap(wrap);
+    }
+
+    /** Signs a statement with an approval key; nobody here need verify that signature again. */
+    public Signature sign(OrganizationKeys own, byte[] statement) {
+        Signature signature = own.approval().sign(statement);
+        signatures.know(own.approval().publicKey(), statement, signature);
         return signature;
     }
 
@@ -79,24 +111,43 @@ public final class MemberIdentity {
         return signatures;
     }
 
-    public BatchCheck check() {
-        return check;
-    }
-
     public Verifier verifier() {
         return verifier;
     }
 
-    public LaneTransactions transactions() {
-        return transactions;
+    /** Who has left the consortium goes on reading what it has. */
+    public boolean reads(Section section) {
+        long version = epoch().version();
+        while (version > 1 && epochs().at(version).document().organization(id).isEmpty()) {
+            version--;
+        }
+        return epochs().at(version).document().reads(id, section);
     }
 
-    public boolean reads(Section section) {
-        return document().reads(id, section);
+    /** Whether a change is encrypted for this organization. */
+    public boolean reads(Header header) {
+        return isAmong(header.parties()) && reads(header.section());
     }
 
     public boolean writes(Section section) {
         return document().writes(id, section);
+    }
+
+    public boolean isAmong(Parties parties) {
+        return epoch().names(parties, id);
+    }
+
+    /** The parties of an open card of which this organization is one, or was. */
+    public Optional<Parties> sees(Session session, CardId card) {
+        Cards cards = new Cards(session);
+        return cards.parties(card).filter(parties -> isAmong(parties) || cards.wasLeft(card));
+    }
+
+    /** Whether this organization sees a card of which another member is a party. */
+    public boolean shares(Session session, CardId card, OrganizationId other) {
+        return sees(session, card)
+                .filter(parties -> other.equals(id) || epoch().members(parties).contains(other))
+                .isPresent();
     }
 
     public int lane(CardId card) {

@@ -18,7 +18,12 @@ public record KeyWrapper(ConsortiumVersion consortium, OrganizationId id, Signin
 
     /** One of a section's keys, encrypted to a reader. */
     public Wrap wrap(CardId card, Section section, SectionKeys keys, Wrap.Purpose purpose, Organization reader) {
-        byte[] key = keys.key(purpose).array();
+        return wrap(card, section, keys.key(purpose), purpose, reader);
+    }
+
+    /** The same of a key by itself. */
+    public Wrap wrap(CardId card, Section section, Bytes secret, Wrap.Purpose purpose, Organization reader) {
+        byte[] key = secret.array();
         Wrap template = new Wrap(consortium, card, section, purpose, KeyId.of(key), reader.id(), NOTHING, id, UNSIGNED);
         return WrappingKey.wrap(template, key, reader.keys().wrapping(), approval);
     }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -196,7 +197,10 @@ public final class KeyDesk {
                         return Future.succeededFuture();
                     }
                     List<Event> contents = gift.get().contents();
-                    return log.append(Topic.KEYS, lane, place.key(), gift.get().keys())
+                    List<List<Event>> keys = gift.get().keys();
+                    return Future.all(IntStream.range(0, keys.size())
+                                    .mapToObj(age -> log.append(Topic.KEYS, lane, place.key(age), keys.get(age)))
+                                    .toList())
                             .compose(given -> contents.isEmpty()
                                     ? Future.succeededFuture()
                                     : log.appendAll(Topic.KEYS, lane, place.contentsKey(), contents));

@@ -1,17 +1,22 @@
 package health.countersign.member.regain;
 
 import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ContentGiven;
 import health.countersign.domain.Event.KeysGiven;
 import health.countersign.domain.KeyRequest;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
 import health.countersign.domain.Wrap.Purpose;
+import health.countersign.member.answer.Heritage;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.KeyWrapper;
-import health.countersign.member.keys.SectionKeys;
+import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.store.Cards;
 import health.countersign.member.store.Proposals;
 import health.countersign.member.store.SectionKeyTable;
@@ -37,9 +42,9 @@ final class KeyGiver {
     /**
      * What a request gets.
      *
-     * @param keys with the content by which they are checked; they belong into one record
+     * @param keys records, the latest keys first: each has keys with the content by which they are checked
      */
-    record Gift(List<Event> keys, List<Event> contents) {}
+    record Gift(List<List<Event>> keys, List<Event> contents) {}
 
     /**
      * How many others answer before this organization does; nothing if it does not answer, because the request is not
@@ -48,7 +53,7 @@ final class KeyGiver {
     OptionalInt turn(KeyRequest request) {
         List<OrganizationId> readers = new Cards(session)
                 .parties(request.card())
-                .map(parties -> self.document().readers(request.section(), parties))
+                .map(parties -> self.epoch().readers(request.section(), parties))
                 .orElse(List.of());
         if (!isEntitled(request, readers)) {
             return OptionalInt.empty();
@@ -72,15 +77,31 @@ final class KeyGiver {
 
     /** The answer to a request that may be answered; nothing if this organization lacks the keys as well. */
     Optional<Gift> give(KeyRequest request) {
-        Optional<ChangeId> start = Place.of(request).start(session);
-        Optional<SectionKeys> keys = start.flatMap(
-                        change -> new SectionKeyTable(session).of(request.card(), request.section(), change))
-                .map(SectionKeyTable.Brought::keys);
-        Optional<ContentGiven> first = start.flatMap(this::content);
-        if (keys.isEmpty() || first.isEmpty()) {
-            return Optional.empty();
+        Epoch epoch = self.epoch();
+        Optional<OrganizationKeys> own = self.keys(epoch);
+        if (own.isEmpty() || turn(request).isEmpty()) {
+            return Optional.empty(); // something has changed while it waited for its turn
         }
-        return Optional.of(new Gift(List.of(wrapped(request, keys.get()), first.get()), contents(request)));
+        KeyWrapper wrapper =
+                new KeyWrapper(epoch.document().version(), self.id(), own.get().approval());
+        Organization reader = epoch.document().organization(request.reader()).orElseThrow();
+        Heritage heritage = new Heritage(self, session, request.card());
+        List<List<Event>> keys = heritage.keys(request.section()).stream()
+                .filter(bringing -> heritage.reaches(bringing, request.reader()))
+                .flatMap(bringing -> record(bringing, wrapper, reader).stream())
+                .toList();
+        return keys.isEmpty() ? Optional.empty() : Optional.of(new Gift(keys, contents(request)));
+    }
+
+    private Optional<List<Event>> record(Proposal bringing, KeyWrapper wrapper, Organization reader) {
+        CardId card = bringing.header().card();
+        Section section = bringing.header().section();
+        return new SectionKeyTable(session)
+                .of(card, section, bringing.id())
+                .map(brought -> new KeysGiven(
+                        wrapper.wrap(card, section, brought.keys(), Purpose.INDEX, reader),
+                        wrapper.wrap(card, section, brought.keys(), Purpose.SECTION, reader)))
+                .flatMap(keys -> content(bringing.id()).map(first -> List.of(keys, first)));
     }
 
     /** As many as can be in memory at once: who lacks more asks again. */
@@ -96,15 +117,6 @@ final class KeyGiver {
             bytes += content.map(given -> given.ciphertext().length()).orElse(0);
         }
         return contents;
-    }
-
-    private KeysGiven wrapped(KeyRequest request, SectionKeys keys) {
-        KeyWrapper wrapper =
-                new KeyWrapper(self.document().version(), self.id(), self.keys().approval());
-        Organization reader = self.document().organization(request.reader()).orElseThrow();
-        return new KeysGiven(
-                wrapper.wrap(request.card(), request.section(), keys, Purpose.INDEX, reader),
-                wrapper.wrap(request.card(), request.section(), keys, Purpose.SECTION, reader));
     }
 
     /** Ciphertexts only: who has no keys learns nothing, whatever change a request names. */

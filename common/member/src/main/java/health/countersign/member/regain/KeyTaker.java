@@ -12,6 +12,7 @@ import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
 import health.countersign.member.answer.EntryFill;
+import health.countersign.member.answer.Heritage;
 import health.countersign.member.answer.Reviewer;
 import health.countersign.member.content.Content;
 import health.countersign.member.content.ContentCipher;
@@ -20,6 +21,7 @@ import health.countersign.member.keys.SectionKeys;
 import health.countersign.member.keys.WrappingKey;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.ContentState;
+import health.countersign.member.store.MissingContents;
 import health.countersign.member.store.ProposalState;
 import health.countersign.member.store.Proposals;
 import health.countersign.member.store.SectionKeyTable;
@@ -57,16 +59,25 @@ final class KeyTaker {
         return events.stream()
                 .anyMatch(event -> event instanceof ContentGiven given
                         ? wanted(given).isPresent()
-                        : event instanceof KeysGiven keys && lacks(Place.of(keys)));
+                        : event instanceof KeysGiven keys && lacking(keys).isPresent());
     }
 
-    private boolean lacks(Place place) {
-        return place.reader().equals(self.id())
-                && place.start(session)
-                        .filter(start -> new SectionKeyTable(session)
-                                .of(place.card(), place.section(), start)
+    /** The committed change that brought these keys, if they are for this organization and it does not have them. */
+    private Optional<Proposal> lacking(KeysGiven given) {
+        Place place = Place.of(given);
+        if (!place.reader().equals(self.id())) {
+            return Optional.empty();
+        }
+        return new Heritage(self, session, place.card())
+                .keys(place.section()).stream()
+                        .filter(bringing -> bringing.header()
+                                .content()
+                                .key()
+                                .equals(given.section().key()))
+                        .filter(bringing -> new SectionKeyTable(session)
+                                .of(place.card(), place.section(), bringing.id())
                                 .isEmpty())
-                        .isPresent();
+                        .findFirst();
     }
 
     /** Contents first: by the one that started a section its keys are checked. */
@@ -82,8 +93,8 @@ final class KeyTaker {
             }
         }
         for (Event event : record.events()) {
-            if (event instanceof KeysGiven given && lacks(Place.of(given))) {
-                take(given, reviewer, taken);
+            if (event instanceof KeysGiven given) {
+                lacking(given).ifPresent(start -> take(given, start, reviewer, taken));
             }
         }
         return taken;
@@ -94,32 +105,34 @@ final class KeyTaker {
         return new Changes(session)
                 .find(given.change())
                 .map(change -> change.evidence().proposal())
-                .filter(proposal -> self.reads(proposal.header().section())
-                        && proposal.header().parties().include(self.id())
+                .filter(proposal -> (self.reads(proposal.header()) || new MissingContents(session).has(proposal.id()))
                         && given.ciphertext()
                                 .digest()
                                 .equals(proposal.header().content().ciphertext())
-                        && new Proposals(session).state(proposal.id()).isEmpty());
+                        && new Proposals(session)
+                                .find(proposal.id())
+                                .flatMap(StoredProposal::ciphertext)
+                                .isEmpty());
     }
 
-    /** As if the log had shown it. */
+    /** As if the log had shown it to a reader. */
     private void keep(Proposal proposal, Bytes ciphertext, Instant appended) {
-        new Proposals(session)
-                .add(
-                        proposal,
-                        ProposalState.COMMITTED,
-                        ContentState.WAITING,
-                        Optional.of(appended),
-                        Optional.of(ciphertext));
+        Proposals proposals = new Proposals(session);
+        if (proposals.state(proposal.id()).isPresent()) {
+            proposals.reopen(proposal.id(), ciphertext);
+        } else {
+            proposals.add(
+                    proposal,
+                    ProposalState.COMMITTED,
+                    ContentState.WAITING,
+                    Optional.of(appended),
+                    Optional.of(ciphertext));
+        }
         new EntryFill(self, session).fill(proposal);
     }
 
-    private void take(KeysGiven given, Reviewer reviewer, Taken taken) {
+    private void take(KeysGiven given, Proposal start, Reviewer reviewer, Taken taken) {
         Place place = Place.of(given);
-        Proposal start = place.start(session)
-                .flatMap(new Changes(session)::find)
-                .map(change -> change.evidence().proposal())
-                .orElseThrow();
         Optional<SectionKeys> keys = unwrap(given, start);
         if (keys.isEmpty()) {
             LOG.atWarn()
@@ -163,7 +176,7 @@ final class KeyTaker {
                         .organization(wrap.wrapper())
                         .filter(wrapper -> WrappingKey.signed(wrap, wrapper, self.signatures()))
                         .isPresent();
-        return fits ? self.keys().wrapping().unwrap(wrap) : Optional.empty();
+        return fits ? self.unwrap(wrap) : Optional.empty();
     }
 
     /** The ledger does not have the id of the index key, but what the start touches was named with it. */

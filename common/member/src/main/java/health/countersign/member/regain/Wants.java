@@ -2,9 +2,11 @@ package health.countersign.member.regain;
 
 import health.countersign.domain.BoundedMap;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.KeyRequest;
 import health.countersign.domain.Signature;
 import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.store.ContentState;
 import health.countersign.member.store.MissingContents;
 import health.countersign.member.store.MissingContents.Missing;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * What this organization asks for. It looks through the missing contents page by page, and asks for what is still
@@ -43,6 +46,11 @@ final class Wants {
     /** The requests that are due; called by one thread at a time. */
     synchronized List<KeyRequest> next(Session session) {
         look++;
+        Epoch epoch = self.epoch();
+        Optional<OrganizationKeys> own = self.keys(epoch);
+        if (own.isEmpty()) {
+            return List.of();
+        }
         MissingContents missing = new MissingContents(session);
         Map<String, List<Missing>> places = new TreeMap<>();
         candidates.stream()
@@ -55,7 +63,7 @@ final class Wants {
                 ? Optional.empty()
                 : Optional.of(candidates.get(PAGE - 1).change());
         return places.values().stream()
-                .map(this::request)
+                .map(ofPlace -> request(ofPlace, epoch, own.get()))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -65,7 +73,7 @@ final class Wants {
         asked.keySet().removeAll(places);
     }
 
-    private Optional<KeyRequest> request(List<Missing> ofPlace) {
+    private Optional<KeyRequest> request(List<Missing> ofPlace, Epoch epoch, OrganizationKeys own) {
         Place place = place(ofPlace.get(0));
         Asked before = asked.getOrDefault(place, new Asked(0, look));
         if (look < before.again()) {
@@ -79,13 +87,15 @@ final class Wants {
                 .sorted()
                 .limit(KeyRequest.MAX_CONTENTS)
                 .toList();
-        KeyRequest unsigned = request(place, contents, before.attempts(), UNSIGNED);
-        return Optional.of(request(place, contents, before.attempts(), self.sign(unsigned.signedBytes())));
-    }
-
-    private KeyRequest request(Place place, List<ChangeId> contents, int attempt, Signature signature) {
-        return new KeyRequest(
-                self.document().version(), place.card(), place.section(), place.reader(), contents, attempt, signature);
+        Function<Signature, KeyRequest> request = signature -> new KeyRequest(
+                epoch.document().version(),
+                place.card(),
+                place.section(),
+                place.reader(),
+                contents,
+                before.attempts(),
+                signature);
+        return Optional.of(request.apply(self.sign(own, request.apply(UNSIGNED).signedBytes())));
     }
 
     private Place place(Missing missing) {

@@ -12,6 +12,7 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.TouchKey;
 import health.countersign.ledger.Draft;
 import health.countersign.ledger.Transaction;
+import health.countersign.member.store.Amendments;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.Lanes;
 import health.countersign.member.store.Lanes.Head;
@@ -38,8 +39,8 @@ final class AppliedLane {
 
     private static final int MOST_ANSWERS = 10_000;
 
-    /** The lane went on from one transaction to the next, of which these changes stand. */
-    record Step(String from, String to, Collection<Proposal> standing) {}
+    /** The lane went on to a transaction of which these changes stand, and after which this version holds. */
+    record Step(String from, String to, Collection<Proposal> standing, long version) {}
 
     private final int lane;
     /** Event loops tell of them, and must not wait while somebody judges. */
@@ -71,7 +72,7 @@ final class AppliedLane {
             heads.clear();
             heads.add(head.transaction());
             changes = 0;
-            below = new Below(lane, head);
+            below = new Below(lane, head, new Amendments(session).version(lane));
             applied = new LaneOverlay(below);
         }
         return below.in(session, () -> judging.apply(applied));
@@ -99,6 +100,7 @@ final class AppliedLane {
         if (isKnown() && applied.head().equals(step.from())) {
             heads.add(step.to());
             step.standing().forEach(applied::apply);
+            applied.enter(step.version());
             applied.advance(step.to());
             changes += step.standing().size();
         }
@@ -110,6 +112,7 @@ final class AppliedLane {
 
         private final int lane;
         private final Head head;
+        private final long version;
         private final Map<ChangeId, Boolean> committed = BoundedMap.lru(MOST_ANSWERS);
         private final Map<Key, Optional<ChangeId>> current = BoundedMap.lru(MOST_ANSWERS);
         private final Map<CardId, Optional<Parties>> parties = BoundedMap.lru(MOST_ANSWERS);
@@ -117,7 +120,8 @@ final class AppliedLane {
         private LaneState stored;
         private Changes changes;
 
-        Below(int lane, Head head) {
+        Below(int lane, Head head, long version) {
+            this.version = version;
             this.lane = lane;
             this.head = head;
         }
@@ -150,7 +154,7 @@ final class AppliedLane {
 
         @Override
         public long version() {
-            return 1;
+            return version;
         }
 
         @Override

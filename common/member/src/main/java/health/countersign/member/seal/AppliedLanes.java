@@ -52,7 +52,7 @@ public final class AppliedLanes {
     }
 
     /** A lane went on from one transaction to the next, of which these changes stand, and that is durable. */
-    public void goOn(int lane, String from, String to, Collection<Proposal> standing) {
-        lanes.get(lane).goOn(new AppliedLane.Step(from, to, standing));
+    public void goOn(int lane, String from, String to, Collection<Proposal> standing, long version) {
+        lanes.get(lane).goOn(new AppliedLane.Step(from, to, standing, version));
     }
 }

@@ -1,19 +1,23 @@
 package health.countersign.member.seal;
 
+import health.countersign.domain.Amendment;
 import health.countersign.domain.BatchCondition;
 import health.countersign.domain.BatchPosition;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.BatchDrafted;
 import health.countersign.domain.Event.BatchObjected;
 import health.countersign.domain.Event.BatchSealed;
+import health.countersign.domain.Form;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.Objection;
 import health.countersign.domain.Objection.Violation;
 import health.countersign.domain.Seal;
 import health.countersign.ledger.Draft;
+import health.countersign.ledger.Rules;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.Work;
+import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.store.EarlyDrafts;
 import health.countersign.member.store.Lanes;
 import health.countersign.member.store.Session;
@@ -23,7 +27,9 @@ import health.countersign.platform.log.LanePoll;
 import health.countersign.platform.log.Topic;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +41,7 @@ public final class SealDesk {
     private final Work work;
     private final AppliedLanes lanes;
     private final EventLog log;
+    private final Map<Integer, BatchDrafted> epochs = new ConcurrentHashMap<>();
     private final LedgerTime ledgerTime = new LedgerTime(System::nanoTime);
 
     public SealDesk(MemberIdentity self, Work work, AppliedLanes lanes, EventLog log) {
@@ -49,7 +56,7 @@ public final class SealDesk {
         Future<Void> done = Future.succeededFuture();
         for (Event event : poll.events().toList()) {
             if (event instanceof BatchDrafted drafted && drafted.batch().lane() == poll.lane()) {
-                done = done.compose(v -> lanes.judge(poll.lane(), (session, state) -> answer(drafted, state)))
+                done = done.compose(v -> lanes.judge(poll.lane(), (session, state) -> answer(session, drafted, state)))
                         .compose(answer -> answer.map(this::send)
                                 .orElseGet(() -> work.write(session -> keep(session, drafted))
                                         .compose(
@@ -62,6 +69,12 @@ public final class SealDesk {
     /** The next batch of a lane came. */
     public void came(int lane) {
         ledgerTime.came(lane);
+        epochs.remove(lane);
+    }
+
+    /** The draft of an epoch that would be right as the next of its lane, if this copy of the service has seen one. */
+    public Optional<BatchDrafted> epochDraft(int lane) {
+        return Optional.ofNullable(epochs.get(lane));
     }
 
     /** How long the ledger takes for a batch, lately. */
@@ -78,7 +91,8 @@ public final class SealDesk {
                 .compose(drafts -> {
                     Future<Void> done = Future.succeededFuture();
                     for (BatchDrafted drafted : drafts) {
-                        done = done.compose(v -> lanes.judgeLatest(lane, (session, state) -> answer(drafted, state)))
+                        done = done.compose(v ->
+                                        lanes.judgeLatest(lane, (session, state) -> answer(session, drafted, state)))
                                 .compose(answer -> answer.map(this::send).orElseGet(Future::succeededFuture));
                     }
                     return done.compose(v -> drafts.isEmpty() ? Future.succeededFuture() : forget(lane, drafts));
@@ -101,38 +115,57 @@ public final class SealDesk {
         return null;
     }
 
-    /** The seal or the objection; nothing if the draft is not next. */
-    private Optional<Event> answer(BatchDrafted drafted, LaneState state) {
-        return drafted.batch().seq() == state.seq() + 1 ? Optional.of(judge(drafted, state)) : Optional.empty();
-    }
-
-    private Event judge(BatchDrafted drafted, LaneState state) {
+    /** The seal or the objection; nothing if the draft is not next, or this organization has no keys for it. */
+    private Optional<Event> answer(Session session, BatchDrafted drafted, LaneState state) {
+        if (drafted.batch().seq() != state.seq() + 1) {
+            return Optional.empty();
+        }
+        Rules rules = self.rulesOf(session, state.version());
+        Optional<OrganizationKeys> own = self.keys(rules.epoch());
         Draft draft;
         try {
-            draft = self.transactions().read(self.consortium(), state.lane(), drafted.transaction());
+            draft = rules.transactions().read(self.consortium(), state.lane(), drafted.transaction());
         } catch (MalformedException e) {
-            return objection(drafted.batch(), List.of(new Violation(Optional.empty(), BatchCondition.LOCK)));
+            return own.map(keys -> objection(keys, drafted.batch(), whole(BatchCondition.LOCK)));
         }
-        if (!draft.position().equals(drafted.batch())) {
-            return objection(drafted.batch(), List.of(new Violation(Optional.empty(), BatchCondition.SEQUENCE)));
+        Optional<Amendment> amendment = draft.batch().amendment();
+        if (amendment.isPresent()
+                && state.lane() > 0
+                && self.epochs().after(state.version()).isEmpty()) {
+            return Optional.empty(); // lane 0 has not decided yet, as far as it is applied here
         }
-        List<Violation> violations = self.check().violations(draft.batch(), state);
+        List<Violation> violations = violations(drafted, draft, rules, state);
         if (!violations.isEmpty()) {
-            return objection(draft.position(), violations);
+            return own.map(keys -> objection(keys, drafted.batch(), violations));
         }
         lanes.isRight(draft);
-        return new BatchSealed(
-                new Seal(draft.position(), self.id(), self.keys().seal().sign(draft.message())));
+        amendment.ifPresent(next -> epochs.put(state.lane(), drafted));
+        return own.map(keys -> new BatchSealed(
+                new Seal(draft.position(), self.id(), keys.seal().sign(draft.message()))));
     }
 
-    private Event objection(BatchPosition position, List<Violation> violations) {
+    private List<Violation> violations(BatchDrafted drafted, Draft draft, Rules rules, LaneState state) {
+        if (!draft.position().equals(drafted.batch())) {
+            return whole(BatchCondition.SEQUENCE);
+        }
+        boolean admitted = draft.batch().amendment().stream()
+                .allMatch(next ->
+                        self.epochs().admits(state, next) && Form.known().containsAll(next.forms()));
+        return admitted ? rules.check().violations(draft.batch(), state) : whole(BatchCondition.AMENDMENT);
+    }
+
+    private static List<Violation> whole(BatchCondition broken) {
+        return List.of(new Violation(Optional.empty(), broken));
+    }
+
+    private Event objection(OrganizationKeys keys, BatchPosition position, List<Violation> violations) {
         LOG.atWarn()
                 .addKeyValue("lane", position.lane())
                 .addKeyValue("seq", position.seq())
                 .addKeyValue("condition", violations.get(0).condition().wire())
                 .log("objected to a batch that cannot be sealed");
         byte[] bytes = Objection.signedBytes(position, self.id(), violations);
-        return new BatchObjected(new Objection(position, self.id(), violations, self.sign(bytes)));
+        return new BatchObjected(new Objection(position, self.id(), violations, self.sign(keys, bytes)));
     }
 
     private Future<Void> send(Event answer) {

@@ -18,7 +18,7 @@ public final class Cards {
 
     /** The parties of a card that the ledger has open. */
     public Optional<Parties> parties(CardId card) {
-        return session.lasting(
+        return session.one(
                 "SELECT parties FROM cards WHERE card = ?", row -> StoredTree.parties(row.getBytes(1)), card.value());
     }
 
@@ -49,6 +49,21 @@ public final class Cards {
                 opening.header().card().value(),
                 opening.id().hex(),
                 StoredTree.bytes(opening.header().parties()));
+    }
+
+    /** The card has other parties from now on. */
+    public void handOver(CardId card, Parties parties) {
+        session.update("UPDATE cards SET parties = ? WHERE card = ?", StoredTree.bytes(parties), card.value());
+    }
+
+    /** This organization is a party of the card no longer. */
+    public void leave(CardId card) {
+        session.update("INSERT INTO former_cards (card) VALUES (?) ON CONFLICT DO NOTHING", card.value());
+    }
+
+    /** Whether this organization has ever left the parties of the card. */
+    public boolean wasLeft(CardId card) {
+        return session.exists("SELECT 1 FROM former_cards WHERE card = ?", card.value());
     }
 
     /** Open cards after this one, in the order of their ids. */

@@ -65,7 +65,7 @@ public final class Lanes {
 
         @Override
         public long version() {
-            return 1;
+            return new Amendments(session).version(lane);
         }
 
         @Override

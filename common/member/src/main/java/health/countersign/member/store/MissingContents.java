@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 
 /** Committed changes that this organization should read and cannot: their contents are not here, or are damaged. */
 public final class MissingContents {
-    private static final String SELECT = "SELECT m.change_id, m.card, m.section, COALESCE(p.content, 'unavailable')"
-            + " FROM missing_contents m LEFT JOIN proposals p ON p.change_id = m.change_id ";
+    private static final String SELECT = "SELECT m.change_id, m.card, m.section, "
+            + " COALESCE(NULLIF(p.content, 'closed'), 'unavailable') FROM missing_contents m LEFT JOIN proposals p ON p.change_id = m.change_id ";
     private static final String LISTED = "missing contents listed";
     private static final int AT_ONCE = 500;
 
@@ -73,8 +73,13 @@ public final class MissingContents {
                 SELECT + "WHERE m.section = ? ORDER BY m.change_id LIMIT ?", Missing::row, section.wire(), limit);
     }
 
+    /** This organization reads more sections than before: what it has not got of them is to be listed. */
+    public void listAgain() {
+        session.update("DELETE FROM meta WHERE name = ?", LISTED);
+    }
+
     /**
-     * Lists, once, those that an earlier version of this program left in the store.
+     * Lists, once, those that an earlier version of this program left in the store, or that were closed to it before.
      *
      * @param after the last one of the call before
      * @param reads whether this organization should read a change
@@ -87,7 +92,7 @@ public final class MissingContents {
         List<Map.Entry<ChangeId, Header>> some = session.list(
                 "SELECT c.change_id, c.evidence FROM changes c LEFT JOIN proposals p ON p.change_id = c.change_id"
                         + " WHERE c.change_id > ? AND COALESCE(p.content, 'unavailable')"
-                        + " IN ('unavailable', 'waiting', 'damaged') ORDER BY c.change_id LIMIT ?",
+                        + " IN ('unavailable', 'waiting', 'damaged', 'closed') ORDER BY c.change_id LIMIT ?",
                 row -> Map.entry(
                         new ChangeId(row.getString(1)),
                         EndorsedChange.of(StoredTree.read(row.getBytes(2))).header()),

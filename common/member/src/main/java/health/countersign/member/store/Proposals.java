@@ -100,6 +100,11 @@ public final class Proposals {
                 before.toEpochMilli());
     }
 
+    /** Proposals of which nobody knows yet what becomes of them, in the order in which they came. */
+    public List<StoredProposal.Summary> undecided() {
+        return undecided(Instant.ofEpochMilli(Long.MAX_VALUE));
+    }
+
     /** Whether this store saw it signed: what it knows from the log only may have been made again by an earlier one. */
     public boolean isMadeHere(ChangeId change) {
         return session.exists("SELECT 1 FROM proposals WHERE change_id = ? AND made_here = 1", change.hex());
@@ -226,6 +231,15 @@ public final class Proposals {
 
     public void content(ChangeId change, ContentState content) {
         session.update("UPDATE proposals SET content = ? WHERE change_id = ?", content.wire(), change.hex());
+    }
+
+    /** A change that was closed to this organization is not any more, and this is its ciphertext. */
+    public void reopen(ChangeId change, Bytes ciphertext) {
+        session.update(
+                "UPDATE signed_proposals SET ciphertext = ? WHERE ord = (SELECT ord FROM proposals WHERE change_id = ?)",
+                ciphertext.array(),
+                change.hex());
+        content(change, ContentState.WAITING);
     }
 
     public void replacedBy(ChangeId change, ChangeId replacement) {

@@ -56,6 +56,30 @@ public final class SectionKeyTable {
                 keys.section().array());
     }
 
+    /** Keeps the index key that a handover brings. */
+    public void addIndex(CardId card, Section section, ChangeId handover, Bytes index) {
+        session.update(
+                "INSERT INTO index_keys (card, section, change_id, index_key) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING",
+                card.value(),
+                section.wire(),
+                handover.hex(),
+                index.array());
+    }
+
+    /** The index key of a section as a committed change brought it: with section keys, or else a handover. */
+    public Optional<Bytes> index(CardId card, Section section) {
+        return committedIndex("section_keys", card, section).or(() -> committedIndex("index_keys", card, section));
+    }
+
+    private Optional<Bytes> committedIndex(String table, CardId card, Section section) {
+        return session.one(
+                "SELECT k.index_key FROM " + table + " k JOIN changes c ON c.change_id = k.change_id"
+                        + " WHERE k.card = ? AND k.section = ? ORDER BY c.seq DESC, c.place DESC LIMIT 1",
+                row -> Bytes.of(row.getBytes(1)),
+                card.value(),
+                section.wire());
+    }
+
     private static Brought row(ResultSet row) throws SQLException {
         return new Brought(
                 new ChangeId(row.getString(1)), new SectionKeys(Bytes.of(row.getBytes(2)), Bytes.of(row.getBytes(3))));

@@ -5,14 +5,15 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ContentReference;
 import health.countersign.domain.Digest;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Header;
 import health.countersign.domain.Nonce;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
+import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import health.countersign.domain.UnsatisfiablePolicyException;
 import health.countersign.domain.Wrap;
 import health.countersign.member.answer.Resources;
 import health.countersign.member.answer.StoredCard;
@@ -20,9 +21,9 @@ import health.countersign.member.content.Content;
 import health.countersign.member.content.ContentCipher;
 import health.countersign.member.content.ContentLeaves;
 import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.keys.KeyWrapper;
+import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.keys.SectionKeys;
-import health.countersign.member.keys.SectionStart;
-import health.countersign.member.store.Cards;
 import health.countersign.member.store.ContentState;
 import health.countersign.member.store.Entries;
 import health.countersign.member.store.Outbox;
@@ -32,6 +33,7 @@ import health.countersign.member.store.Proposals;
 import health.countersign.member.store.SectionKeyTable;
 import health.countersign.member.store.Session;
 import health.countersign.member.store.Touches;
+import health.countersign.member.submit.SectionAccess.Access;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.log.EventCodec;
@@ -41,10 +43,12 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Turns a submission into a signed proposal, on the store's writer, so that each sees what was signed before. */
 public final class Author {
@@ -67,9 +71,6 @@ public final class Author {
         this.clock = clock;
         this.log = log;
     }
-
-    /** The keys of a section: those that a change brought, or fresh ones with their wraps. */
-    private record Access(SectionKeys keys, List<Wrap> wraps, Optional<ChangeId> broughtBy) {}
 
     /**
      * Signs a proposal and keeps it with everything that it makes, to be sent.
@@ -101,38 +102,58 @@ public final class Author {
     }
 
     private Parcel propose(Session session, Submission submission, boolean complete) {
-        Parties parties = parties(session, submission);
+        Epoch epoch = self.rules(session, self.lane(submission.card())).epoch();
+        OrganizationKeys own = keys(self, epoch);
+        Parties parties = new Entitlement(self, epoch).require(session, submission);
         Section section = submission.section();
-        requireEntitled(section, parties);
         StoredCard card = StoredCard.forAuthor(self, session, resources, submission.card());
         Dependencies dependencies = new Dependencies(self, session, card, submission);
         Set<String> facts = dependencies.facts();
         Set<ChangeId> requires = dependencies.requires(complete);
         dependencies.requireBasesTouched(facts);
-        Access access = access(session, submission, parties);
-        latestOpening(session, submission.card()).ifPresent(requires::add);
-        access.broughtBy().ifPresent(requires::add);
-
+        KeyWrapper wrapper = new KeyWrapper(epoch.document().version(), self.id(), own.approval());
+        SectionAccess sections = new SectionAccess(session, epoch, wrapper, submission.card());
+        Access access = sections.to(section, parties);
+        Optional<ChangeId> opening = opening(session, submission.card());
+        Stream.of(opening, access.latest()).flatMap(Optional::stream).forEach(requires::add);
         Content content = Content.of(submission.reason(), submission.entries(), facts, submission.citations());
-        Instant deadline = deadline(submission.deadline());
         Header draft = new Header(
-                self.document().version(),
+                epoch.document().version(),
                 submission.card(),
                 section,
                 self.id(),
                 parties,
-                dependencies.touches(access.keys(), facts, structural(submission, access)),
+                dependencies.touches(access.keys(), facts, structural(submission, access, opening)),
                 List.copyOf(new TreeSet<>(requires)),
                 ContentLeaves.of(content, submission.resources()).commitment(),
                 new ContentReference(Digest.of(NOTHING), access.keys().sectionKeyId()),
-                self.document().terms(section).orElseThrow().policy().text(),
-                deadline,
-                nonce());
-        Bytes ciphertext = ContentCipher.encrypt(access.keys().section().array(), draft, content.bytes());
-        Header header = with(
-                draft, new ContentReference(ciphertext.digest(), access.keys().sectionKeyId()));
-        Proposal proposal = new Proposal(header, self.sign(Proposal.signedBytes(header)));
-        return keep(session, new ProposalSubmitted(proposal, ciphertext, access.wraps()), content, access.keys());
+                epoch.document().terms(section).orElseThrow().policy().text(),
+                deadline(submission.deadline()),
+                nonce(),
+                submission.handover());
+        List<Wrap> wraps = new ArrayList<>(access.wraps());
+        submission.handover().ifPresent(handover -> wraps.addAll(sections.indexKeys(parties, handover)));
+        return keep(session, signed(own, draft, content, access.keys(), wraps), content, access.keys());
+    }
+
+    private ProposalSubmitted signed(
+            OrganizationKeys own, Header draft, Content content, SectionKeys keys, List<Wrap> wraps) {
+        Bytes ciphertext = ContentCipher.encrypt(keys.section().array(), draft, content.bytes());
+        Header header = draft.with(new ContentReference(ciphertext.digest(), keys.sectionKeyId()));
+        return new ProposalSubmitted(
+                new Proposal(header, self.sign(own, Proposal.signedBytes(header))), ciphertext, wraps);
+    }
+
+    /** With what this organization signs in an epoch; a problem for the caller if it cannot. */
+    static OrganizationKeys keys(MemberIdentity self, Epoch epoch) {
+        if (epoch.document().organization(self.id()).isEmpty()) {
+            throw Problems.forbidden(self.id() + " is not a member of the consortium.")
+                    .exception();
+        }
+        return self.keys(epoch)
+                .orElseThrow(() -> Problems.unavailable(
+                                "This service does not have the keys that the consortium names for " + self.id() + ".")
+                        .exception());
     }
 
     /** By the later one of two clocks, but never so far ahead of this organization's that others refuse it. */
@@ -170,97 +191,37 @@ public final class Author {
                         Optional.empty(),
                         Optional.of(submitted.ciphertext()));
         new Entries(session).add(proposal, content);
-        if (header.startsSection()) {
+        if (header.bringsKeys()) {
             new SectionKeyTable(session)
                     .add(header.card(), header.section(), new SectionKeyTable.Brought(proposal.id(), keys));
         }
         return parcel;
     }
 
-    private Parties parties(Session session, Submission submission) {
-        if (submission.opens().isEmpty()) {
-            return new Cards(session).partiesSoon(submission.card()).orElseThrow(NotYetException::card);
-        }
-        Parties parties = submission.opens().get();
-        boolean members = parties.listed().stream()
-                .flatMap(List::stream)
-                .allMatch(id -> self.document().organization(id).isPresent());
-        if (!members || submission.section() != Section.IDENTITY) {
-            throw Problem.of(
-                            422,
-                            "card-not-opened",
-                            "Card cannot be opened",
-                            "The first change must have entries of section identity, and all parties must be members.")
-                    .exception();
-        }
-        return parties;
+    /** The change that gave the card its parties. Nobody builds on a handover before it is committed. */
+    private static Optional<ChangeId> opening(Session session, CardId card) {
+        TouchKey key = TouchKey.structural(card, TouchKey.CARD);
+        Touches touches = new Touches(session);
+        return touches.current(card, key).or(() -> touches.latest(card, key));
     }
 
-    private void requireEntitled(Section section, Parties parties) {
-        if (!self.writes(section) || !parties.include(self.id())) {
-            throw Problems.forbidden(self.id() + " may not write section " + section + " of this card.")
-                    .exception();
-        }
-        try {
-            self.document().resolve(section, parties, self.id());
-        } catch (UnsatisfiablePolicyException e) {
-            throw Problem.of(
-                            422,
-                            "policy-unsatisfiable",
-                            "Policy cannot be satisfied",
-                            "The parties of this card cannot endorse a change of section " + section + ": "
-                                    + e.getMessage() + ".")
-                    .exception();
-        }
-    }
-
-    private Access access(Session session, Submission submission, Parties parties) {
+    private static List<Touch> structural(Submission submission, Access access, Optional<ChangeId> opening) {
         CardId card = submission.card();
-        Section section = submission.section();
-        Optional<ChangeId> start = new Touches(session).latest(card, TouchKey.structural(card, TouchKey.keys(section)));
-        if (start.isPresent()) {
-            SectionKeys keys = new SectionKeyTable(session)
-                    .of(card, section, start.get())
-                    .orElseThrow(NotYetException::card)
-                    .keys();
-            return new Access(keys, List.of(), start);
+        List<Touch> touches = new ArrayList<>();
+        if (access.isFresh()) {
+            touches.add(new Touch(TouchKey.structural(card, TouchKey.keys(submission.section())), access.latest()));
         }
-        SectionStart fresh = SectionStart.make(
-                self.document(), card, section, parties, self.id(), self.keys().approval());
-        return new Access(fresh.keys(), fresh.wraps(), Optional.empty());
-    }
-
-    private static Optional<ChangeId> latestOpening(Session session, CardId card) {
-        return new Touches(session).latest(card, TouchKey.structural(card, TouchKey.CARD));
-    }
-
-    private static List<String> structural(Submission submission, Access access) {
-        if (access.broughtBy().isPresent()) {
-            return List.of();
+        if (submission.handover().isPresent()) {
+            touches.add(new Touch(TouchKey.structural(card, TouchKey.CARD), opening));
+        } else if (submission.opens().isPresent() && access.latest().isEmpty()) {
+            touches.add(new Touch(TouchKey.structural(card, TouchKey.CARD), Optional.empty()));
         }
-        String keys = TouchKey.keys(submission.section());
-        return submission.opens().isPresent() ? List.of(TouchKey.CARD, keys) : List.of(keys);
+        return touches;
     }
 
     private Nonce nonce() {
         byte[] bytes = new byte[16];
         random.nextBytes(bytes);
         return Nonce.of(bytes);
-    }
-
-    private static Header with(Header draft, ContentReference content) {
-        return new Header(
-                draft.consortium(),
-                draft.card(),
-                draft.section(),
-                draft.author(),
-                draft.parties(),
-                draft.touches(),
-                draft.requires(),
-                draft.commitment(),
-                content,
-                draft.policy(),
-                draft.deadline(),
-                draft.nonce());
     }
 }

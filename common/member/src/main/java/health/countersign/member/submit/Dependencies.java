@@ -1,6 +1,5 @@
 package health.countersign.member.submit;
 
-import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.LeafField;
 import health.countersign.domain.OrganizationId;
@@ -145,13 +144,11 @@ final class Dependencies {
      * What is touched under the section's keys: on the version that the caller saw, else on the latest there is, if
      * that is the author's own.
      */
-    List<Touch> touches(SectionKeys keys, Set<String> facts, List<String> structural) {
+    List<Touch> touches(SectionKeys keys, Set<String> facts, List<Touch> structural) {
         requireSeen(keys);
-        List<Touch> touches = new ArrayList<>();
-        CardId id = submission.card();
+        List<Touch> touches = new ArrayList<>(structural);
         submission.entries().forEach(entry -> touches.add(touch(keys.touch(entry.name()), entry.name())));
         facts.forEach(fact -> touches.add(touch(keys.touch(fact), fact)));
-        structural.forEach(name -> touches.add(new Touch(TouchKey.structural(id, name), Optional.empty())));
         touches.sort(Comparator.comparing(Touch::key));
         return touches;
     }

@@ -2,8 +2,11 @@ package health.countersign.member.submit;
 
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.answer.ContentReader;
+import health.countersign.member.answer.Handovers;
 import health.countersign.member.answer.Reading;
 import health.countersign.member.answer.Undecided;
 import health.countersign.member.content.Content;
@@ -27,7 +30,7 @@ import java.util.Set;
 /**
  * Proposes the same content again where a proposal of this organization ended and nobody was against it. Either it
  * expired, or what it requires did; or two organizations gave a section its first keys at once, and it came too late
- * with its own.
+ * with its own; or an epoch or a handover came first.
  */
 public final class Resubmitter {
     private final MemberIdentity self;
@@ -47,6 +50,7 @@ public final class Resubmitter {
     public Optional<Parcel> resubmit(Session session, ChangeId change) {
         return ended(session, change)
                 .filter(stored -> lostItsKeys(session, stored)
+                        || isOvertaken(session, stored)
                         || (stored.state() == ProposalState.EXPIRED && new Repeats(session).isFirst(change)))
                 .flatMap(stored -> again(session, stored));
     }
@@ -55,7 +59,9 @@ public final class Resubmitter {
     public Optional<Parcel> resubmitLater(Session session, ChangeId change) {
         Optional<StoredProposal> ended = ended(session, change)
                 .filter(stored -> new Repeats(session).find(change).isPresent())
-                .filter(stored -> Undecided.ended(session, stored) || lostItsKeys(session, stored));
+                .filter(stored -> Undecided.ended(session, stored)
+                        || lostItsKeys(session, stored)
+                        || isOvertaken(session, stored));
         if (ended.isEmpty()) {
             new Repeats(session).remove(change);
         }
@@ -81,17 +87,25 @@ public final class Resubmitter {
         return parcel;
     }
 
+    private boolean isOvertaken(Session session, StoredProposal stored) {
+        Header header = stored.header();
+        return stored.state() == ProposalState.REJECTED
+                && (self.rules(session, self.lane(header.card())).epoch().outdates(header)
+                        || Handovers.overtook(session, header));
+    }
+
     private static boolean lostItsKeys(Session session, StoredProposal stored) {
         Header header = stored.header();
         if (stored.state() != ProposalState.REJECTED || header.opensCard()) {
             return false;
         }
-        return header.startsSection()
-                ? startOf(session, header).isPresent()
-                : header.needs().stream().anyMatch(need -> lost(session, need));
+        Optional<Touch> keys = header.structural(TouchKey.keys(header.section()));
+        return keys.filter(touch -> !startOf(session, header).equals(touch.base()))
+                        .isPresent()
+                || (!header.startsSection() && header.needs().stream().anyMatch(need -> lost(session, need)));
     }
 
-    /** The start that stands, or is first to be decided. */
+    /** The change whose keys stand, or is first to be decided. */
     private static Optional<ChangeId> startOf(Session session, Header header) {
         TouchKey keys = TouchKey.structural(header.card(), TouchKey.keys(header.section()));
         return new Touches(session).latest(header.card(), keys);
@@ -102,7 +116,7 @@ public final class Resubmitter {
                 .find(need)
                 .filter(stored -> stored.state() == ProposalState.REJECTED)
                 .filter(stored ->
-                        stored.header().startsSection() || stored.replacedBy().isPresent())
+                        stored.header().bringsKeys() || stored.replacedBy().isPresent())
                 .isPresent();
     }
 
@@ -115,14 +129,15 @@ public final class Resubmitter {
             return Optional.empty();
         }
         Optional<Map<String, Optional<ChangeId>>> bases = new StandingBases(session, header).of(opened);
-        if (bases.isEmpty()) {
+        // Whoever handed the card over first has said who its parties are.
+        if (bases.isEmpty() || (header.handover().isPresent() && Handovers.overtook(session, header))) {
             new Repeats(session).remove(stored.change());
             return Optional.empty();
         }
         Content content = opened.content();
         return Optional.of(new Submission(
                 header.card(),
-                header.opensCard() ? Optional.of(header.parties()) : Optional.empty(),
+                header.opensCard() ? Optional.of(remaining(header.parties())) : Optional.empty(),
                 header.section(),
                 content.reason(),
                 content.entries(),
@@ -131,7 +146,13 @@ public final class Resubmitter {
                 content.citations(),
                 bases.get(),
                 requires(session, header),
-                answers));
+                answers,
+                header.handover()));
+    }
+
+    /** Without those who have left the consortium. */
+    private Parties remaining(Parties parties) {
+        return parties.equals(Parties.ALL) ? parties : Parties.of(self.epoch().members(parties));
     }
 
     /** More than was ever allowed if this organization's clock was set back. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Citation;
+import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.LeafField;
 import health.countersign.domain.Parties;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  * @param facts touched beside those that follow from the entries
  * @param bases versions that the caller saw, by name; empty means that the caller saw none
  * @param requires changes that the caller knows to be required, beside those that follow from references
+ * @param handover the parties that the card has afterwards, if the change gives it others
  */
 public record Submission(
         CardId card,
@@ -37,7 +39,8 @@ public record Submission(
         List<Citation> citations,
         Map<String, Optional<ChangeId>> bases,
         Set<ChangeId> requires,
-        Duration deadline) {
+        Duration deadline,
+        Optional<Handover> handover) {
     public Submission {
         entries = List.copyOf(entries);
         resources = List.copyOf(resources);
@@ -48,6 +51,34 @@ public record Submission(
         if (deadline.isNegative() || deadline.isZero() || deadline.compareTo(Header.LONGEST_DEADLINE) > 0) {
             throw new IllegalArgumentException("a deadline must be within 30 days");
         }
+    }
+
+    /** A change that leaves the parties as they are. */
+    public Submission(
+            CardId card,
+            Optional<Parties> opens,
+            Section section,
+            String reason,
+            List<Content.Entry> entries,
+            List<JsonNode> resources,
+            Set<String> facts,
+            List<Citation> citations,
+            Map<String, Optional<ChangeId>> bases,
+            Set<ChangeId> requires,
+            Duration deadline) {
+        this(
+                card,
+                opens,
+                section,
+                reason,
+                entries,
+                resources,
+                facts,
+                citations,
+                bases,
+                requires,
+                deadline,
+                Optional.empty());
     }
 
     /** Whether a citation shows what this reference means. */
@@ -71,6 +102,7 @@ public record Submission(
     /** The same with more citations. */
     public Submission citing(List<Citation> more) {
         List<Citation> all = Stream.concat(citations.stream(), more.stream()).toList();
-        return new Submission(card, opens, section, reason, entries, resources, facts, all, bases, requires, deadline);
+        return new Submission(
+                card, opens, section, reason, entries, resources, facts, all, bases, requires, deadline, handover);
     }
 }

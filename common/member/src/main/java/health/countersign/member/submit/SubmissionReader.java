@@ -58,7 +58,8 @@ public final class SubmissionReader {
     /** A change of an open card. */
     public Submission change(CardId card) {
         if (fields.containsKey("parties")) {
-            throw new MalformedException("/parties", "the parties of a card cannot be changed after it was opened");
+            throw new MalformedException(
+                    "/parties", "the parties of an open card are changed at /v1/cards/{card}/parties");
         }
         return submission(card, Optional.empty());
     }

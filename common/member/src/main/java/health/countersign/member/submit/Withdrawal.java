@@ -5,6 +5,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Finding;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.store.Answers;
 import health.countersign.member.store.ProposalState;
 import health.countersign.member.store.Proposals;
@@ -55,7 +56,7 @@ final class Withdrawal {
         if (last.state() == ProposalState.COMMITTED || last.state() == ProposalState.ENDORSED) {
             throw alreadyApproved().exception();
         }
-        Answer refusal = refusal(last.change());
+        Answer refusal = refusal(last);
         new Answers(session).addOwn(refusal);
         new Repeats(session).remove(last.change());
         return new Withdrawn(last, refusal);
@@ -65,7 +66,7 @@ final class Withdrawal {
         Proposals proposals = new Proposals(session);
         StoredProposal last = proposals
                 .find(change)
-                .filter(stored -> stored.header().parties().include(self.id()))
+                .filter(stored -> self.isAmong(stored.header().parties()))
                 .orElseThrow(() -> Problems.notFound().exception());
         while (last.replacedBy().isPresent()) {
             last = proposals.find(last.replacedBy().get()).orElseThrow();
@@ -73,9 +74,12 @@ final class Withdrawal {
         return last;
     }
 
-    private Answer refusal(ChangeId change) {
+    private Answer refusal(StoredProposal own) {
+        ChangeId change = own.change();
+        OrganizationKeys keys = Author.keys(
+                self, self.rules(session, self.lane(own.header().card())).epoch());
         List<Finding> reasons = List.of(Finding.of(CODE));
-        byte[] bytes = Answer.Refusal.signedBytes(self.document().version(), change, self.id(), reasons);
-        return new Answer.Refusal(change, self.id(), reasons, self.sign(bytes));
+        byte[] bytes = Answer.Refusal.signedBytes(own.header().consortium(), change, self.id(), reasons);
+        return new Answer.Refusal(change, self.id(), reasons, self.sign(keys, bytes));
     }
 }

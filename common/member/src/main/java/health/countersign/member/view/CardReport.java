@@ -146,15 +146,15 @@ public final class CardReport {
                     .ofCard(card).stream()
                             .filter(summary -> summary.state() != ProposalState.COMMITTED)
                             .flatMap(summary -> proposals.whole(session, summary.change()).stream())
-                            .filter(report -> report.header().parties().include(self.id()))
+                            .filter(report -> self.isAmong(report.header().parties()))
                             .forEach(report -> list.add(report.body()));
             return body;
         });
     }
 
-    /** The parties of a card of which this organization is one. */
+    /** The parties of a card of which this organization is one, or was. */
     public Optional<Parties> visible(Session session, CardId card) {
-        return new Cards(session).parties(card).filter(parties -> parties.include(self.id()));
+        return self.sees(session, card);
     }
 
     private ObjectNode change(Session session, CommittedChange change) {
@@ -171,11 +171,7 @@ public final class CardReport {
         body.put("card", card.value());
         body.put("organization", self.id().value());
         ArrayNode listed = body.putArray("parties");
-        self.document().organizations().stream()
-                .map(organization -> organization.id())
-                .filter(parties::include)
-                .map(OrganizationId::value)
-                .forEach(listed::add);
+        self.epoch().members(parties).stream().map(OrganizationId::value).forEach(listed::add);
         ArrayNode joined = body.putArray("joined");
         new JoinedCards(session).of(card).forEach(each -> joined.add(each.value()));
         flags(session, card, body.putArray("flags"));

@@ -7,12 +7,12 @@ import health.countersign.domain.LeafField;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.member.answer.ContentReader;
+import health.countersign.member.answer.Heritage;
 import health.countersign.member.answer.Reading;
 import health.countersign.member.content.ContentLeaves;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.review.FhirReference;
 import health.countersign.member.review.SectionTable;
-import health.countersign.member.store.Cards;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.Entries;
 import health.countersign.member.store.Entries.Stored;
@@ -99,6 +99,11 @@ public final class CitationOffice {
         if (!new Changes(session).committed(change)) {
             throw notConfirmed().exception();
         }
+        if (!requester.equals(self.id())
+                && !new Heritage(self, session, proposal.header().card()).reaches(proposal.proposal(), requester)) {
+            throw Problems.forbidden("The card was handed to this organization without what was written before.")
+                    .exception();
+        }
         boolean reader = self.document().reads(requester, proposal.header().section());
         if (fields.contains(LeafField.CONTENT) && !reader) {
             throw Problems.forbidden("Only organizations that read the section may get the whole content.")
@@ -151,13 +156,8 @@ public final class CitationOffice {
         return self.document().reads(requester, section) || self.document().writes(requester, Section.BILLING);
     }
 
-    /** Parties that are not listed are all members: whoever is no member is no party of any card. */
     private void requireParty(CardId card, OrganizationId requester) {
-        boolean party = new Cards(session)
-                .parties(card)
-                .filter(parties -> parties.include(requester) && parties.include(self.id()))
-                .isPresent();
-        if (!party || self.document().organization(requester).isEmpty()) {
+        if (!self.shares(session, card, requester)) {
             throw Problems.notFound().exception();
         }
     }

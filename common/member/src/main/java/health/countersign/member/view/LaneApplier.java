@@ -16,10 +16,12 @@ import health.countersign.ledger.Lock;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.TransactionVerdict;
 import health.countersign.member.answer.EntryFill;
+import health.countersign.member.answer.Handovers;
 import health.countersign.member.identity.Arrivals;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.Work;
 import health.countersign.member.seal.AppliedLanes;
+import health.countersign.member.store.Amendments;
 import health.countersign.member.store.Cards;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.Changes.StoredViolation;
@@ -27,6 +29,7 @@ import health.countersign.member.store.CommittedChange;
 import health.countersign.member.store.EarlyDrafts;
 import health.countersign.member.store.Lanes;
 import health.countersign.member.store.Lanes.Head;
+import health.countersign.member.store.MissedEpochs;
 import health.countersign.member.store.Proposals;
 import health.countersign.member.store.Session;
 import health.countersign.member.store.Touches;
@@ -50,9 +53,12 @@ public final class LaneApplier {
     private final Work work;
     private final AppliedLanes lanes;
     private final Arrivals arrivals;
+    private final EpochListener epochs;
     private final int lane;
 
-    public LaneApplier(MemberIdentity self, Work work, AppliedLanes lanes, Arrivals arrivals, int lane) {
+    public LaneApplier(
+            MemberIdentity self, Work work, AppliedLanes lanes, Arrivals arrivals, EpochListener epochs, int lane) {
+        this.epochs = epochs;
         this.self = self;
         this.work = work;
         this.lanes = lanes;
@@ -60,8 +66,8 @@ public final class LaneApplier {
         this.lane = lane;
     }
 
-    /** A verdict, and the head from which it was reached. */
-    private record Judged(Head from, TransactionVerdict verdict) {}
+    /** A verdict, the head from which it was reached, and the versions that hold before and after it. */
+    private record Judged(Head from, TransactionVerdict verdict, long before, long after) {}
 
     /**
      * Judges the next transaction by what is applied, and applies it; succeeds when that is durable.
@@ -74,7 +80,8 @@ public final class LaneApplier {
 
     private Future<Boolean> goOn(Transaction tx, long height) {
         return lanes.judge(lane, (session, state) -> judge(session, state, tx))
-                .compose(judged -> goOn(tx, height, judged));
+                .compose(judged -> goOn(tx, height, judged))
+                .onSuccess(drafts -> Batch.amendmentIn(tx.metadata()).ifPresent(amendment -> epochs.entered(lane)));
     }
 
     /** @param judged nothing if the transaction is applied */
@@ -87,7 +94,12 @@ public final class LaneApplier {
                         ? Optional.of(new EarlyDrafts(session).any(lane))
                         : Optional.<Boolean>empty())
                 .compose(applied -> applied.map(drafts -> {
-                            lanes.goOn(lane, judged.get().from().transaction(), tx.id(), standing(verdict));
+                            lanes.goOn(
+                                    lane,
+                                    judged.get().from().transaction(),
+                                    tx.id(),
+                                    standing(verdict),
+                                    judged.get().after());
                             tell(verdict.changes().stream()
                                     .map(BatchCheck.ChangeVerdict::change)
                                     .toList());
@@ -117,14 +129,16 @@ public final class LaneApplier {
     private Optional<Judged> judge(Session session, LaneState state, Transaction tx) {
         // Another replica may be far ahead of us.
         if (new Changes(session).applied(tx.id())) {
+            self.recall(session);
             return Optional.empty();
         }
         Head head = new Head(state.head(), state.seq(), 0);
+        long before = self.rulesOf(session, state.version()).version();
         LaneOverlay next = new LaneOverlay(state);
         TransactionVerdict verdict = lanes.right(lane, tx)
                 .map(batch -> self.verifier().judge(tx, next, batch))
                 .orElseGet(() -> self.verifier().judge(tx, next));
-        return Optional.of(new Judged(head, verdict));
+        return Optional.of(new Judged(head, verdict, before, next.version()));
     }
 
     /** False if another replica was quicker. */
@@ -134,7 +148,12 @@ public final class LaneApplier {
         if (!new Lanes(session).advance(lane, judged.from(), new Head(tx.id(), verdict.seq(), height))) {
             return false;
         }
-        new Changes(session).addTransaction(position, sealedBy(tx));
+        new Changes(session).addTransaction(position, sealedBy(tx, judged.before()));
+        if (judged.after() > judged.before()) {
+            new Amendments(session)
+                    .enter(position, Batch.amendmentIn(tx.metadata()).orElseThrow());
+            epochs.entering(session, lane);
+        }
         verdict.violation().ifPresent(violation -> report(session, position, WHOLE_TRANSACTION, violation));
         List<BatchCheck.ChangeVerdict> changes = verdict.changes();
         for (int place = 0; place < changes.size(); place++) {
@@ -148,8 +167,8 @@ public final class LaneApplier {
         return true;
     }
 
-    private Set<OrganizationId> sealedBy(Transaction tx) {
-        Lock lock = self.transactions().lock();
+    private Set<OrganizationId> sealedBy(Transaction tx, long version) {
+        Lock lock = self.epochs().at(version).transactions().lock();
         return tx.fulfillments().get(0).signatures().stream()
                 .map(signature -> lock.owner(Lock.Branch.SEAL, signature.publicKey()))
                 .flatMap(Optional::stream)
@@ -165,6 +184,7 @@ public final class LaneApplier {
         }
         new Proposals(session).committed(evidence.id());
         new EntryFill(self, session).fill(evidence.proposal());
+        evidence.header().handover().ifPresent(next -> new Handovers(self, session).commit(evidence.header(), next));
     }
 
     private void report(Session session, LedgerPosition position, int place, BatchCheck.ChangeVerdict change) {
@@ -179,6 +199,7 @@ public final class LaneApplier {
 
     private void report(Session session, LedgerPosition position, int place, LedgerViolation violation) {
         log(position, violation);
+        new MissedEpochs(session).confirm(position);
         new Changes(session)
                 .addViolation(
                         new StoredViolation(position, place, Optional.empty(), violation.code()), Optional.empty());

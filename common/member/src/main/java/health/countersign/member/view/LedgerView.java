@@ -1,5 +1,6 @@
 package health.countersign.member.view;
 
+import health.countersign.ledger.CannotJudgeException;
 import health.countersign.ledger.LaneFollower;
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.Transaction;
@@ -11,6 +12,7 @@ import health.countersign.member.seal.SealDesk;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.Lanes;
 import health.countersign.member.store.Lanes.Head;
+import health.countersign.member.store.MissedEpochs;
 import health.countersign.member.store.Session;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -27,6 +29,8 @@ import org.slf4j.LoggerFactory;
 /** Follows every lane on the organization's own ledger node, applies what comes, and seals what waited for it. */
 public final class LedgerView {
     private static final long CATCH_UP_MILLIS = 600_000;
+    private static final long LOOK_MILLIS = 50;
+    private static final int MOST_LOOKS = 200;
     private static final Logger LOG = LoggerFactory.getLogger(LedgerView.class);
 
     private final Vertx vertx;
@@ -41,6 +45,7 @@ public final class LedgerView {
     private final List<Optional<String>> ends = new ArrayList<>();
 
     private LaneFollower follower;
+    private volatile boolean outdated;
 
     /** What the view works with. */
     public record Tools(Vertx vertx, Work work, Ledger ledger, Arrivals arrivals) {}
@@ -60,17 +65,46 @@ public final class LedgerView {
      * cannot be
      * asked: the rest of the work need not wait for it.
      */
-    public Future<Void> start() {
+    public Future<Void> start(EpochListener epochs) {
         return work.write(session -> {
                     List<Head> heads = new ArrayList<>();
                     for (int lane = 0; lane < self.document().lanes(); lane++) {
                         Lanes lanes = new Lanes(session);
                         lanes.begin(lane, new Head(self.consortium().lanes().get(lane), 0, 0));
+                        new MissedEpochs(session)
+                                .setBack(lane, self.consortium().lanes().get(lane));
                         heads.add(lanes.head(lane).orElseThrow());
                     }
                     return heads;
                 })
-                .compose(this::follow);
+                .compose(heads -> follow(heads, epochs));
+    }
+
+    /** Succeeds when all is applied that the ledger holds of a lane now; fails if it is away, or that takes long. */
+    public Future<Void> reach(int lane) {
+        return ledger.head(self.consortium().lanes().get(lane))
+                .compose(head ->
+                        head.map(end -> reach(lane, end.id(), MOST_LOOKS)).orElseGet(Future::succeededFuture));
+    }
+
+    private Future<Void> reach(int lane, String end, int looks) {
+        return work.read(session -> {
+                    self.recall(session);
+                    return isApplied(session, lane, end);
+                })
+                .compose(there -> {
+                    if (there) {
+                        return Future.succeededFuture();
+                    }
+                    return looks == 0
+                            ? Future.failedFuture("the view is behind the ledger on lane " + lane)
+                            : work.after(LOOK_MILLIS).compose(v -> reach(lane, end, looks - 1));
+                });
+    }
+
+    /** Whether a lane stands still at a form that only a later version of this program reads. */
+    public boolean isOutdated() {
+        return outdated;
     }
 
     /** Whether everything is applied that the ledger held when this was first answered; fails while it is away. */
@@ -101,14 +135,14 @@ public final class LedgerView {
         }
     }
 
-    private Future<Void> follow(List<Head> heads) {
+    private Future<Void> follow(List<Head> heads, EpochListener epochs) {
         List<Future<Void>> caughtUp = new ArrayList<>();
         List<LaneFollower.Lane> lanes = new ArrayList<>();
         for (int lane = 0; lane < heads.size(); lane++) {
             String id = self.consortium().lanes().get(lane);
             Head head = heads.get(lane);
             caughtUp.add(caughtUp(id, head));
-            LaneApplier applier = new LaneApplier(self, work, applied, arrivals, lane);
+            LaneApplier applier = new LaneApplier(self, work, applied, arrivals, epochs, lane);
             Optional<String> after = head.seq() == 0 ? Optional.empty() : Optional.of(head.transaction());
             int number = lane;
             lanes.add(new LaneFollower.Lane(id, after, (tx, height) -> {
@@ -146,7 +180,12 @@ public final class LedgerView {
         }
     }
 
-    private static void failed(int lane, Throwable failure) {
-        LOG.atError().addKeyValue("lane", lane).setCause(failure).log("failed to apply a transaction; retrying");
+    private void failed(int lane, Throwable failure) {
+        if (!(failure instanceof CannotJudgeException unjudged)) {
+            LOG.atError().addKeyValue("lane", lane).setCause(failure).log("failed to apply a transaction; retrying");
+        } else if (!unjudged.isEarly()) {
+            outdated = true;
+            LOG.atError().addKeyValue("lane", lane).log("a lane has a form that this version cannot read: upgrade it");
+        }
     }
 }

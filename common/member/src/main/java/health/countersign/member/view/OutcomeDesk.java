@@ -8,7 +8,9 @@ import health.countersign.domain.Event.ApprovalRefused;
 import health.countersign.domain.Event.ProposalEndorsed;
 import health.countersign.domain.Event.ProposalExpired;
 import health.countersign.domain.Event.ProposalRejected;
+import health.countersign.member.answer.Undecided;
 import health.countersign.member.identity.Arrivals;
+import health.countersign.member.identity.LedgerEnds;
 import health.countersign.member.identity.Work;
 import health.countersign.member.store.Answers;
 import health.countersign.member.store.Outbox.Parcel;
@@ -33,8 +35,10 @@ public final class OutcomeDesk {
     private final Arrivals arrivals;
     private final Resubmitter resubmitter;
     private final Submitter submitter;
+    private final LedgerEnds ledger;
 
-    public OutcomeDesk(Work work, Arrivals arrivals, Resubmitter resubmitter, Submitter submitter) {
+    public OutcomeDesk(Work work, Arrivals arrivals, Resubmitter resubmitter, Submitter submitter, LedgerEnds ledger) {
+        this.ledger = ledger;
         this.work = work;
         this.arrivals = arrivals;
         this.resubmitter = resubmitter;
@@ -80,6 +84,14 @@ public final class OutcomeDesk {
         if (events.isEmpty()) {
             return Future.succeededFuture();
         }
+        // What the ledger has overtaken is proposed again at once, by what the ledger says.
+        boolean overtaken = events.stream()
+                .anyMatch(event ->
+                        event instanceof ProposalRejected rejected && Undecided.tellsOfLedger(rejected.rejection()));
+        return overtaken ? ledger.reach(poll.lane()).compose(v -> take(events)) : take(events);
+    }
+
+    private Future<Void> take(List<Event> events) {
         Function<Session, Led> taking = session -> take(session, events);
         boolean onlyEndorsed = events.stream().allMatch(ProposalEndorsed.class::isInstance);
         return (onlyEndorsed ? work.writePatiently(taking) : work.write(taking)).compose(led -> {

@@ -10,7 +10,6 @@ import health.countersign.member.answer.ContentReader;
 import health.countersign.member.answer.Reading;
 import health.countersign.member.content.ContentLeaves;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.store.Cards;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.Changes.Place;
 import health.countersign.member.store.CommittedChange;
@@ -105,10 +104,7 @@ public final class Proofs {
     }
 
     private void requireVisible(CardId card) {
-        if (new Cards(session)
-                .parties(card)
-                .filter(parties -> parties.include(self.id()))
-                .isEmpty()) {
+        if (self.sees(session, card).isEmpty()) {
             throw Problems.notFound().exception();
         }
     }

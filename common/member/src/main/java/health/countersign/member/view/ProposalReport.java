@@ -162,7 +162,7 @@ public final class ProposalReport {
     private List<Answer> valid(Session session, ChangeId change, Header header) {
         return new Answers(session)
                 .of(change).stream()
-                        .filter(answer -> self.check().valid(answer, header))
+                        .filter(answer -> self.epochs().ever(check -> check.valid(answer, header)))
                         .toList();
     }
 
@@ -174,7 +174,7 @@ public final class ProposalReport {
     private boolean isRefusedByAuthor(Session session, StoredProposal stored) {
         Answers answers = new Answers(session);
         return Stream.concat(answers.of(stored.change()).stream(), answers.own(stored.change()).stream())
-                .anyMatch(answer -> self.check().withdraws(answer, stored.header()));
+                .anyMatch(answer -> self.epochs().ever(check -> check.withdraws(answer, stored.header())));
     }
 
     /** Whose answers could still decide. */
@@ -185,7 +185,7 @@ public final class ProposalReport {
         }
         try {
             Decision decision = Decision.decide(
-                    self.document().resolve(header.section(), header.parties(), header.author()),
+                    self.epoch().resolve(header.section(), header.parties(), header.author()),
                     valid(session, stored.change(), header),
                     header.deadline(),
                     Instant.EPOCH);

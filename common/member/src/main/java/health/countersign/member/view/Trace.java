@@ -61,7 +61,7 @@ public final class Trace {
         found.changes().stream()
                 .limit(MOST_CHANGES)
                 .flatMap(change -> reports.timed(session, change).stream())
-                .filter(report -> report.header().parties().include(self.id()))
+                .filter(report -> self.isAmong(report.header().parties()))
                 .forEach(report -> {
                     list.add(report.body());
                     cards.add(report.header().card());

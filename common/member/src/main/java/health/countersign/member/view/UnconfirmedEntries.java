@@ -35,7 +35,7 @@ final class UnconfirmedEntries {
         this.reports = reports;
         this.proposals = new Proposals(session)
                 .uncommitted(card).stream()
-                        .filter(proposal -> proposal.header().parties().include(self.id()))
+                        .filter(proposal -> self.isAmong(proposal.header().parties()))
                         .filter(this::isUndecided)
                         .toList();
     }

@@ -99,6 +99,7 @@ responses:
 
       - `type-unsupported`: cards cannot have resources of this type.
       - `sections-mixed`: the entries belong to several sections. Send one change for each.
+      - `card-not-handed-over`: a party is no member, or the consortium has not made its first amendment.
       - `card-not-opened`: the first change of a card can only have entries of the section `identity`, and `parties`
         only members of the consortium.
       - `policy-unsatisfiable`: the section's policy wants approvals that the parties of this card cannot give.

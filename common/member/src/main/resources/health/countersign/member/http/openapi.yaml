@@ -144,6 +144,51 @@ paths:
         "422": {$ref: "#/components/responses/Unprocessable"}
         default: {$ref: "#/components/responses/Problem"}
 
+  /v1/cards/{card}/parties:
+    parameters: [$ref: "#/components/parameters/Card"]
+    post:
+      operationId: handOverCard
+      tags: [Cards]
+      summary: Give a card other parties
+      description: |
+        Hands a card over, such as to the hospital that the patient goes to. This is a change of the section `identity`,
+        and the parties that the card has approve it. Afterwards each section gets a new key with its next change: who
+        is a party no longer keeps what it has, and reads nothing later.
+
+        It is possible once the consortium has made its first amendment.
+      security: [{token: ["cards:write"]}]
+      parameters:
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Purpose"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [parties, history]
+              additionalProperties: false
+              properties:
+                parties:
+                  description: All organizations that the card has afterwards.
+                  type: array
+                  minItems: 1
+                  items: {type: string}
+                history:
+                  description: |
+                    Whether they may read what was written before, in the sections that they read. Who the patient is
+                    they always may.
+                  type: boolean
+                reason: {type: string, maxLength: 2000, description: Why. The readers of the card see it.}
+      responses:
+        "202": {$ref: "#/components/responses/Submitted"}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Unprocessable"}
+        default: {$ref: "#/components/responses/Problem"}
+
   /v1/cards/{card}/history:
     parameters: [$ref: "#/components/parameters/Card"]
     get:

@@ -102,6 +102,7 @@ Outcome:
         - `expired`: not enough organizations approved it before its deadline. Submit it again, unless `replacedBy` is
           there.
         - `requirement-rejected`: a change that this one requires was rejected or expired.
+        - `consortium-changed`: an amendment came first. The change is proposed again: see `replacedBy`.
         - `unsealable`: it breaks a condition that all organizations check.
         - `withdrawn`: its author withdrew it.
       type: string

@@ -108,7 +108,7 @@ class DeadlineReviewTest {
     private Answer answer(Instant deadline, Instant appended) {
         House author = village.house("hospital-a");
         Header header = with(signed.proposal().header(), deadline);
-        Proposal proposal = new Proposal(header, author.self().keys().approval().sign(Proposal.signedBytes(header)));
+        Proposal proposal = new Proposal(header, author.keys().approval().sign(Proposal.signedBytes(header)));
         ProposalSubmitted submitted = new ProposalSubmitted(proposal, signed.ciphertext(), signed.wraps());
         House insurer = village.house("insurer");
         return insurer.<Optional<Answer>>write(session -> insurer.reviewer().take(session, submitted, appended))

@@ -77,7 +77,7 @@ class PartiesReviewTest {
                 signed.policy(),
                 signed.deadline(),
                 signed.nonce());
-        Proposal proposal = new Proposal(header, author.self().keys().approval().sign(Proposal.signedBytes(header)));
+        Proposal proposal = new Proposal(header, author.keys().approval().sign(Proposal.signedBytes(header)));
         return new ProposalSubmitted(proposal, submitted.ciphertext(), submitted.wraps());
     }
 

@@ -89,6 +89,8 @@ class ReviewerTest {
 
         assertThat(village.deliver(submitted).values())
                 .allSatisfy(answer -> assertThat(author.self()
+                                .epochs()
+                                .latest()
                                 .check()
                                 .valid(answer, submitted.proposal().header()))
                         .isTrue());
@@ -261,7 +263,7 @@ class ReviewerTest {
     private ProposalSubmitted resigned(
             ProposalSubmitted submitted, java.util.function.UnaryOperator<Header> alteration) {
         Header header = alteration.apply(submitted.proposal().header());
-        Proposal proposal = new Proposal(header, author.self().keys().approval().sign(Proposal.signedBytes(header)));
+        Proposal proposal = new Proposal(header, author.keys().approval().sign(Proposal.signedBytes(header)));
         return new ProposalSubmitted(proposal, submitted.ciphertext(), submitted.wraps());
     }
 

@@ -12,6 +12,7 @@ import health.countersign.domain.Wrap;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.keys.KeyWrapper;
 import health.countersign.member.keys.SectionStart;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,12 +72,12 @@ class SoundnessTest {
         Header header = start.proposal().header();
         MemberIdentity self = author.self();
         SectionStart other = SectionStart.make(
-                self.document(),
+                self.epoch(),
                 header.card(),
                 header.section(),
                 header.parties(),
-                self.id(),
-                self.keys().approval());
+                new KeyWrapper(header.consortium(), self.id(), author.keys().approval()),
+                Optional.empty());
         List<Wrap> wraps = start.wraps().stream()
                 .map(wrap -> isIndexOf(reader, wrap) ? indexOf(reader, other.wraps()) : wrap)
                 .toList();

@@ -31,7 +31,7 @@ class ReleasedRoutesTest {
     @Test
     void everyRouteOfReleasedVersionsIsStillThere(Vertx vertx) throws Exception {
         Router router = Router.router(vertx);
-        new MemberApi(new MemberApi.Inside(null, null, WAY, null, null, null, null, null)).mount(router);
+        new MemberApi(new MemberApi.Inside(null, null, WAY, null, null, null, null, null, null)).mount(router);
         FhirApi fhir = new FhirApi(
                 new FhirApi.Inside(hospital(), null, WAY, null, null, null), Settings.of(FhirSettings.class, Map.of()));
         fhir.mountOpen(router, Optional.empty());
@@ -45,6 +45,6 @@ class ReleasedRoutesTest {
         Ed25519 ed25519 = Ed25519.preferred();
         ConsortiumFounding founding = new ConsortiumFounding(directory, ed25519);
         var consortium = founding.found(Agreement.laptop()).consortium();
-        return new MemberIdentity(id, founding.keys(id).read(), consortium, ed25519);
+        return new MemberIdentity(id, founding.keys(id).ring(), consortium, ed25519);
     }
 }

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.domain.Wrap;
 import health.countersign.ledger.Ed25519;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,12 +34,13 @@ class SectionStartTest {
         founding = new ConsortiumFounding(directory, ed25519);
         document = founding.found(Agreement.laptop()).consortium().document();
         start = SectionStart.make(
-                document,
+                Epoch.first(document),
                 card,
                 Section.MEDICAL,
                 Parties.ALL,
-                AUTHOR,
-                founding.keys(AUTHOR).read().approval());
+                new KeyWrapper(
+                        document.version(), AUTHOR, founding.keys(AUTHOR).read().approval()),
+                Optional.empty());
     }
 
     @Test

@@ -71,7 +71,7 @@ class RegainTest {
         assertThat(names()).isEmpty();
 
         KeyRequest request = asked().get(0);
-        Taken taken = take(locked, given(request).keys());
+        Taken taken = take(locked, given(request).keys().get(0));
 
         assertThat(request.contents()).as("the ciphertext is here").isEmpty();
         assertThat(taken.places()).containsExactly(Place.of(request));
@@ -91,7 +91,7 @@ class RegainTest {
                 .sign(change(card, Village.entry("Patient", "p1", "\"birthDate\":\"1980-01-01\",\"active\":true")));
         assertThat(village.deliver(next)).doesNotContainKey("hospital-b");
 
-        Taken taken = take(locked, given(asked().get(0)).keys());
+        Taken taken = take(locked, given(asked().get(0)).keys().get(0));
 
         assertThat(taken.answers()).singleElement().satisfies(answer -> {
             assertThat(answer).isInstanceOf(Answer.Approval.class);
@@ -112,7 +112,7 @@ class RegainTest {
 
         for (KeyRequest request : asked()) {
             Gift gift = given(request);
-            take(locked, gift.keys());
+            take(locked, gift.keys().get(0));
             take(locked, gift.contents());
         }
 
@@ -161,7 +161,7 @@ class RegainTest {
     void keysThatAreNotThoseOfTheSectionAreNotTaken() {
         ProposalSubmitted opening = village.house("hospital-a").sign(opening(card));
         othersTake(opening);
-        List<Event> right = given(asked().get(0)).keys();
+        List<Event> right = given(asked().get(0)).keys().get(0);
         KeysGiven keys = (KeysGiven) right.get(0);
         KeysGiven exchanged = new KeysGiven(wrapped(Purpose.INDEX), keys.section());
         KeysGiven unsigned = new KeysGiven(keys.index(), with(keys.section(), new OrganizationId("insurer")));
@@ -184,7 +184,7 @@ class RegainTest {
         KeyWrapper wrapper = new KeyWrapper(
                 insurer.self().document().version(),
                 insurer.self().id(),
-                insurer.self().keys().approval());
+                insurer.keys().approval());
         return wrapper.wrap(
                 card,
                 Section.IDENTITY,
@@ -235,7 +235,7 @@ class RegainTest {
                 garbage.reader(),
                 garbage.sealed(),
                 garbage.wrapper(),
-                author.self().sign(garbage.signedBytes()));
+                author.keys().approval().sign(garbage.signedBytes()));
     }
 
     /** The log shows it to all but one, and the ledger shows it to everybody. */
@@ -266,7 +266,7 @@ class RegainTest {
                 new OrganizationId(reader),
                 List.of(),
                 attempt,
-                house.self().sign(new byte[1]));
+                house.keys().approval().sign(new byte[1]));
         return new KeyRequest(
                 unsigned.consortium(),
                 unsigned.card(),
@@ -274,7 +274,7 @@ class RegainTest {
                 unsigned.reader(),
                 unsigned.contents(),
                 unsigned.attempt(),
-                house.self().sign(unsigned.signedBytes()));
+                house.keys().approval().sign(unsigned.signedBytes()));
     }
 
     /** What the one gives whose turn it is first. */

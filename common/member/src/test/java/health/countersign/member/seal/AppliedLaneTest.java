@@ -51,7 +51,7 @@ class AppliedLaneTest {
                 if (random.nextInt(4) == 0) {
                     latest(clinic, mover, LaneState::head); // the store says it first
                 }
-                mover.goOn(new Step(before, next.transaction(), List.of(proposal)));
+                mover.goOn(new Step(before, next.transaction(), List.of(proposal), 1));
 
                 boolean known = clinic.database()
                         .readCommitted(session -> mover.look(session, false, state -> shows(state, next, proposal)));

@@ -85,7 +85,12 @@ class CardRemarksTest {
         var self = village.house(organization).self();
         var change = submitted.proposal().id();
         byte[] signed = Approval.signedBytes(self.document().version(), change, self.id(), Basis.CONTENT, remarks);
-        return new Approval(change, self.id(), Basis.CONTENT, remarks, self.sign(signed));
+        return new Approval(
+                change,
+                self.id(),
+                Basis.CONTENT,
+                remarks,
+                village.house(organization).keys().approval().sign(signed));
     }
 
     private void hear(Approval approval) {

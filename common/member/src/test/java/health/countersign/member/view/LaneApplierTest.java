@@ -80,20 +80,23 @@ class LaneApplierTest {
     private LaneApplier replica(Arrivals arrivals, int lane) {
         Work work = new Work(vertx, "clinic", clinic.database());
         AppliedLanes lanes = new AppliedLanes(work, clinic.self().document().lanes());
-        return new LaneApplier(clinic.self(), work, lanes, arrivals, lane);
+        return new LaneApplier(clinic.self(), work, lanes, arrivals, new HeardEpochs(), lane);
     }
 
     private Transaction transaction(Proposal opening, int lane, String genesis) {
         MemberIdentity self = clinic.self();
         EndorsedChange change = new EndorsedChange(opening, List.<Answer.Approval>of(), List.of());
         Batch batch = new Batch(self.document().version(), lane, 1, genesis, 1, List.of(change), List.of());
-        Draft draft = self.transactions().draft(genesis, batch);
+        Draft draft = self.epochs().latest().transactions().draft(genesis, batch);
         Map<OrganizationId, Signature> seals = new HashMap<>();
         self.document().organizations().forEach(organization -> {
-            MemberIdentity member = village.house(organization.id().value()).self();
-            seals.put(member.id(), member.keys().seal().sign(draft.message()));
+            seals.put(
+                    organization.id(),
+                    village.house(organization.id().value()).keys().seal().sign(draft.message()));
         });
-        return self.transactions()
+        return self.epochs()
+                .latest()
+                .transactions()
                 .assemble(draft, seals, self.signatures())
                 .transaction()
                 .orElseThrow();

@@ -21,6 +21,7 @@ import java.util.Optional;
  */
 final class CommittedLane implements LaneState {
     private static final String HEAD = "head";
+    private static final String VERSION = "version";
     private static final String CURRENT = "current|";
     private static final String NEXT = "next|";
     private static final String PARTIES = "parties|";
@@ -31,6 +32,7 @@ final class CommittedLane implements LaneState {
     private final int lane;
     private String head;
     private long seq;
+    private long version;
     private boolean unsure = true;
 
     CommittedLane(Table table, Changes changes, LaneState ledger, int lane, String genesis) {
@@ -41,6 +43,7 @@ final class CommittedLane implements LaneState {
         Optional<Fields> stored = table.get(HEAD).map(Fields::of);
         this.head = stored.map(fields -> fields.string("transaction")).orElse(genesis);
         this.seq = stored.map(fields -> fields.integer("seq")).orElse(0L);
+        this.version = table.get(VERSION).map(Long.class::cast).orElse(1L);
     }
 
     void advance(LedgerPosition position) {
@@ -74,12 +77,22 @@ final class CommittedLane implements LaneState {
         return ledger.seq() > seq;
     }
 
+    /** Whether the ledger has entered an epoch: that is learned from the ledger alone. */
+    boolean hasEntered() {
+        return ledger.version() > version;
+    }
+
     /** Goes on to where the ledger is, unless that moves just now. */
     void catchUp() {
         long place = ledger.seq();
         String transaction = ledger.head();
+        long holding = ledger.version();
         if (place > seq && place == ledger.seq()) {
             advance(transaction, place);
+        }
+        if (holding > version && seq == ledger.seq()) {
+            version = holding;
+            table.put(VERSION, version);
         }
         unsure = false;
     }
@@ -93,8 +106,9 @@ final class CommittedLane implements LaneState {
                 table.put(CURRENT + card + "|" + touch.key(), id.hex());
             }
         }
-        if (header.opensCard()) {
-            Optional<List<OrganizationId>> listed = header.parties().listed();
+        unsure |= header.handover().isPresent();
+        if (header.newParties().isPresent()) {
+            Optional<List<OrganizationId>> listed = header.newParties().get().listed();
             table.put(
                     PARTIES + card,
                     Map.of(
@@ -123,6 +137,19 @@ final class CommittedLane implements LaneState {
         return table.get(NEXT + onBase(card, touch)).map(id -> new ChangeId((String) id));
     }
 
+    /** Whether a handover has given the card other parties than a change names, which waits for nothing. */
+    boolean isHandedOver(Header header) {
+        // In this order: the parties are no older than what it needs.
+        boolean others = version > 1
+                && !header.opensCard()
+                && unmet(header).isEmpty()
+                && parties(header.card())
+                        .filter(now -> !now.equals(header.parties()))
+                        .isPresent();
+        unsure |= others && !isRead();
+        return others && isRead();
+    }
+
     /** What a change needs that is not committed yet. */
     List<ChangeId> unmet(Header header) {
         return header.needs().stream().filter(need -> !committed(need)).toList();
@@ -149,7 +176,7 @@ final class CommittedLane implements LaneState {
 
     @Override
     public long version() {
-        return 1;
+        return version;
     }
 
     @Override
@@ -170,12 +197,11 @@ final class CommittedLane implements LaneState {
 
     @Override
     public Optional<Parties> parties(CardId card) {
-        return table.get(PARTIES + card)
-                .map(tree -> {
-                    Fields fields = Fields.of(tree);
-                    List<OrganizationId> listed = fields.list("listed", item -> new OrganizationId((String) item));
-                    return fields.bool("all") ? Parties.ALL : Parties.of(listed);
-                })
-                .or(() -> ledger.parties(card));
+        Optional<Parties> heard = table.get(PARTIES + card).map(tree -> {
+            Fields fields = Fields.of(tree);
+            List<OrganizationId> listed = fields.list("listed", item -> new OrganizationId((String) item));
+            return fields.bool("all") ? Parties.ALL : Parties.of(listed);
+        });
+        return isRead() ? ledger.parties(card).or(() -> heard) : heard.or(() -> ledger.parties(card));
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.validator.lane;
 
+import health.countersign.domain.BatchCondition;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalExpired;
@@ -12,6 +13,7 @@ import health.countersign.domain.Touch;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -108,6 +110,9 @@ final class Conclusions {
             if (winner.isPresent()) {
                 return winner.map(Rejection.Stale::new);
             }
+        }
+        if (ledger.isHandedOver(proposal.header())) {
+            return Optional.of(new Rejection.Unsealable(BatchCondition.PARTIES, List.of()));
         }
         return proposal.header().needs().stream()
                 .sorted()

@@ -1,12 +1,15 @@
 package health.countersign.validator.lane;
 
+import health.countersign.domain.Amendment;
 import health.countersign.domain.Answer.Refusal;
 import health.countersign.domain.Batch;
 import health.countersign.domain.BatchCondition;
 import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.CardNumber;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Form;
 import health.countersign.domain.Header;
 import health.countersign.domain.LaneOverlay;
 import health.countersign.domain.OrganizationId;
@@ -26,20 +29,33 @@ import java.util.stream.Collectors;
 
 /** Makes the next batch of what waits: the first endorsed first, but nothing before what it needs. */
 final class Drafting {
+    /** No number takes more, nor does the name of their list. */
+    private static final int NUMBER_BYTES = 96;
+
     private final LaneBook.Parts parts;
-    private final ConsortiumDocument document;
+    private final Epoch epoch;
     private final LaneTransactions transactions;
     private final String laneId;
 
-    Drafting(LaneBook.Parts parts, ConsortiumDocument document, LaneTransactions transactions, String laneId) {
+    Drafting(LaneBook.Parts parts, String laneId) {
         this.parts = parts;
-        this.document = document;
-        this.transactions = transactions;
+        this.epoch = parts.rules().epoch();
+        this.transactions = parts.rules().transactions();
         this.laneId = laneId;
     }
 
-    /** Drafts a batch if anything can go into one; the lane must be idle. */
+    /** Drafts the epoch that is asked for, else a batch if anything can go into one; the lane must be idle. */
     Optional<InFlight> draft(int maxChanges, Reaction reaction) {
+        return parts.asked().map(this::epoch).or(() -> changes(maxChanges, reaction));
+    }
+
+    private InFlight epoch(Amendment amendment) {
+        int attempt = parts.flight().attempts(parts.ledger().seq() + 1) + 1;
+        Batch batch = Batch.epoch(epoch.document().version(), parts.ledger(), attempt, amendment);
+        return new InFlight(transactions.draft(laneId, batch), List.of());
+    }
+
+    private Optional<InFlight> changes(int maxChanges, Reaction reaction) {
         Map<String, Refusal> late = parts.late().next();
         Load load = new Load(maxChanges, List.copyOf(late.values()));
         for (ChangeId id : parts.waiting().queue()) {
@@ -82,6 +98,8 @@ final class Drafting {
         private final CommittedLane ledger = parts.ledger();
         private final LaneOverlay overlay = new LaneOverlay(ledger);
         private final List<EndorsedChange> changes = new ArrayList<>();
+        private final List<CardNumber> numbers = new ArrayList<>();
+        private final boolean numbered = epoch.allows(Form.NUMBERS);
         private final Map<ChangeId, List<OpenChange>> missing = new HashMap<>();
         private final Map<ChangeId, BatchCondition> impossible = new HashMap<>();
         private final int maxChanges;
@@ -92,19 +110,21 @@ final class Drafting {
         Load(int maxChanges, List<Refusal> late) {
             this.maxChanges = maxChanges;
             this.late = late;
-            this.bytes = CanonicalJson.bytes(batch().tree()).length;
+            this.bytes = CanonicalJson.bytes(batch().tree()).length + (numbered ? NUMBER_BYTES : 0);
         }
 
         Batch batch() {
             long seq = ledger.seq() + 1;
             return new Batch(
-                    document.version(),
+                    epoch.document().version(),
                     ledger.lane(),
                     seq,
                     ledger.head(),
                     parts.flight().attempts(seq) + 1,
                     changes,
-                    late);
+                    late,
+                    numbers,
+                    Optional.empty());
         }
 
         /** Takes a change, and then those that waited for it, as long as there is room. */
@@ -183,6 +203,9 @@ final class Drafting {
             }
             bytes += size;
             changes.add(whole);
+            if (numbered) {
+                numbers.add(overlay.next(change.header().card()));
+            }
             overlay.apply(change.proposal());
             return true;
         }
@@ -192,14 +215,14 @@ final class Drafting {
             Set<OrganizationId> approving = change.inBatch().approvals().stream()
                     .map(approval -> approval.organization())
                     .collect(Collectors.toSet());
-            return document.resolve(header.section(), header.parties(), header.author())
+            return epoch.resolve(header.section(), header.parties(), header.author())
                     .choose(approving)
                     .orElse(approving);
         }
 
-        /** With the comma that follows it. */
-        private static int size(EndorsedChange change) {
-            return CanonicalJson.bytes(change.tree()).length + 1;
+        /** With the comma that follows it, and its number. */
+        private int size(EndorsedChange change) {
+            return CanonicalJson.bytes(change.tree()).length + 1 + (numbered ? NUMBER_BYTES : 0);
         }
     }
 }

@@ -5,10 +5,12 @@ import health.countersign.domain.Event.BatchObjected;
 import health.countersign.domain.Event.BatchSealed;
 import health.countersign.domain.EventTree;
 import health.countersign.domain.Fields;
+import health.countersign.domain.MalformedException;
 import health.countersign.domain.Objection;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Seal;
 import health.countersign.ledger.LaneTransactions;
+import health.countersign.ledger.Lock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,12 +39,14 @@ final class Flight {
     private static final String DRAFT = "draft";
     private static final String ASSEMBLED = "assembled";
     private static final String SEAL = "seal|";
+    private static final String RECOVERY = "recovery|";
     private static final String OBJECTION = "objection|";
     private static final String DROPPED = "dropped|";
     private static final String ATTEMPT = "attempt";
 
     private final Table table;
     private final Few seals;
+    private final Few recoveries;
     private final Few objections;
     private final Few dropped;
     private Optional<InFlight> current;
@@ -50,9 +54,19 @@ final class Flight {
     Flight(Table table, LaneTransactions transactions, String laneId) {
         this.table = table;
         this.seals = new Few(table, SEAL);
+        this.recoveries = new Few(table, RECOVERY);
         this.objections = new Few(table, OBJECTION);
         this.dropped = new Few(table, DROPPED);
-        this.current = table.get(DRAFT).map(tree -> InFlight.of(tree, transactions, laneId));
+        this.current = table.get(DRAFT).flatMap(tree -> restored(tree, transactions, laneId));
+    }
+
+    /** A table that has lost a part of its changelog may have a draft of another epoch. */
+    private static Optional<InFlight> restored(Object tree, LaneTransactions transactions, String laneId) {
+        try {
+            return Optional.of(InFlight.of(tree, transactions, laneId));
+        } catch (MalformedException ofAnotherEpoch) {
+            return Optional.empty();
+        }
     }
 
     Optional<InFlight> current() {
@@ -80,6 +94,7 @@ final class Flight {
     private void forgetWords() {
         disassembled();
         seals.clear();
+        recoveries.clear();
         objections.clear();
         dropped.clear();
     }
@@ -87,14 +102,18 @@ final class Flight {
     /** Forgets what was said of another draft than the one in flight, and what was assembled of seals that are lost. */
     void keepWhatFits() {
         Optional<BatchPosition> position = current.map(InFlight::position);
-        Map<OrganizationId, Seal> sealed = seals();
+        List<Seal> sealed = Stream.of(Lock.Branch.values())
+                .flatMap(branch -> seals(branch).values().stream())
+                .toList();
         boolean ofOthers = Stream.concat(
-                        sealed.values().stream().map(Seal::batch),
+                        sealed.stream().map(Seal::batch),
                         objections().values().stream().map(Objection::batch))
                 .anyMatch(batch -> !position.equals(Optional.of(batch)));
         if (position.isEmpty() || ofOthers) {
             forgetWords();
-        } else if (!sealed.keySet()
+        } else if (!sealed.stream()
+                .map(Seal::organization)
+                .toList()
                 .containsAll(assembled().map(Assembled::sealedBy).orElse(List.of()))) {
             disassembled();
         }
@@ -127,13 +146,17 @@ final class Flight {
         attempted(seq, attempts(seq), setbacks(seq) + 1);
     }
 
-    void seal(Seal seal) {
-        seals.put(seal.organization().value(), EventTree.of(new BatchSealed(seal)));
+    private Few of(Lock.Branch branch) {
+        return branch == Lock.Branch.SEAL ? seals : recoveries;
     }
 
-    Map<OrganizationId, Seal> seals() {
+    void seal(Lock.Branch branch, Seal seal) {
+        of(branch).put(seal.organization().value(), EventTree.of(new BatchSealed(seal)));
+    }
+
+    Map<OrganizationId, Seal> seals(Lock.Branch branch) {
         Map<OrganizationId, Seal> all = new TreeMap<>();
-        seals.all().values().forEach(tree -> {
+        of(branch).all().values().forEach(tree -> {
             Seal seal = ((BatchSealed) EventTree.read(tree)).seal();
             all.put(seal.organization(), seal);
         });
@@ -156,6 +179,7 @@ final class Flight {
     /** The seal of this organization made the ledger refuse; it is not used again for this draft. */
     void drop(OrganizationId organization) {
         seals.remove(organization.value());
+        recoveries.remove(organization.value());
         dropped.put(organization.value(), organization.value());
     }
 

@@ -4,8 +4,8 @@ import health.countersign.domain.Answer;
 import health.countersign.domain.BatchCheck;
 import health.countersign.domain.BatchCondition;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Decision;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event.ProposalEndorsed;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Header;
@@ -13,12 +13,15 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.ResolvedPolicy;
 import health.countersign.domain.Section;
+import health.countersign.domain.SignatureVerifier;
 import health.countersign.domain.Subject;
 import health.countersign.domain.UnsatisfiablePolicyException;
+import health.countersign.ledger.Epochs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Hears proposals and answers, and decides. */
 final class Intake {
@@ -26,7 +29,10 @@ final class Intake {
 
     private static final int MOST_EARLY = 256;
 
-    private final ConsortiumDocument document;
+    private final LaneBook.Parts parts;
+    private final Epochs epochs;
+    private final SignatureVerifier verifier;
+    private final Epoch epoch;
     private final BatchCheck check;
     private final LogClock clock;
     private final Changes changes;
@@ -35,8 +41,11 @@ final class Intake {
     private final Conclusions conclusions;
     private final LateRefusals late;
 
-    Intake(LaneBook.Parts parts, ConsortiumDocument document, Table table) {
-        this.document = document;
+    Intake(LaneBook.Parts parts, Epochs epochs, SignatureVerifier verifier, Table table) {
+        this.parts = parts;
+        this.epochs = epochs;
+        this.verifier = verifier;
+        this.epoch = parts.rules().epoch();
         this.check = parts.check();
         this.clock = new LogClock(table);
         this.changes = parts.changes();
@@ -59,15 +68,27 @@ final class Intake {
     void proposed(ProposalSubmitted submitted, Instant latest, Reaction reaction) {
         Proposal proposal = submitted.proposal();
         Header header = proposal.header();
-        if (header.card().lane(document.lanes()) != ledger.lane()) {
+        if (header.consortium().version() > epoch.version() && isEarly(next -> next.authored(proposal))) {
+            return;
+        }
+        if (header.card().lane(epoch.document().lanes()) != ledger.lane()) {
             reaction.violation("wrong-lane");
-        } else if (!check.authored(proposal)) {
+        } else if (!epochs.at(Math.min(header.consortium().version(), epoch.version()))
+                .check()
+                .authored(proposal)) {
             reaction.violation("author-signature");
         } else {
             changes.ending(proposal.id())
                     .ifPresentOrElse(
                             ending -> learn(proposal, ending, reaction), () -> admit(proposal, latest, reaction));
         }
+    }
+
+    /** Whether something counts in the epoch that is about to begin: whoever said it has seen that, and says it again. */
+    private boolean isEarly(Predicate<BatchCheck> counts) {
+        return parts.asked()
+                .filter(next -> counts.test(new BatchCheck(epoch.next(next), verifier)))
+                .isPresent();
     }
 
     private void learn(Proposal proposal, Ending ending, Reaction reaction) {
@@ -99,8 +120,10 @@ final class Intake {
         }
         changes.add(change);
         waiting.add(change, ledger.unmet(proposal.header()));
-        Optional<Rejection> rejection = unfit(proposal.header(), latest)
-                .<Rejection>map(condition -> new Rejection.Unsealable(condition, List.of()))
+        Optional<Rejection> rejection = Optional.<Rejection>of(new Rejection.ConsortiumChanged(epoch.version()))
+                .filter(changed -> epoch.outdates(proposal.header()))
+                .or(() -> unfit(proposal.header(), latest)
+                        .map(condition -> new Rejection.Unsealable(condition, List.of())))
                 .or(() -> conclusions.hopeless(proposal))
                 .or(() -> early.stream()
                         .filter(heard -> check.withdraws(heard.answer(), proposal.header()))
@@ -144,7 +167,10 @@ final class Intake {
     void answered(Answer answer, Moment moment, Reaction reaction) {
         passed(moment, reaction);
         if (!check.signed(answer)) {
-            reaction.violation("answer-signature");
+            // With the key of the epoch before or after this one it is nobody's fault, and is given again.
+            if (!epochs.ever(other -> other.signed(answer)) && !isEarly(next -> next.signed(answer))) {
+                reaction.violation("answer-signature");
+            }
             return;
         }
         ReceivedAnswer heard = new ReceivedAnswer(answer, new Moment(now(), moment.order()));
@@ -213,7 +239,8 @@ final class Intake {
         }
     }
 
-    private void decide(OpenChange change, Reaction reaction) {
+    /** Weighs the answers to a change that has no quorum yet. */
+    void decide(OpenChange change, Reaction reaction) {
         policy(change.header())
                 .ifPresentOrElse(
                         policy -> decide(change, policy, reaction),

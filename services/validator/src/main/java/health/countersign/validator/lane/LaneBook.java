@@ -1,25 +1,28 @@
 package health.countersign.validator.lane;
 
+import health.countersign.domain.Amendment;
 import health.countersign.domain.BatchCheck;
 import health.countersign.domain.BatchPosition;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Consortium;
-import health.countersign.domain.ConsortiumDocument;
-import health.countersign.domain.Epoch;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ApprovalGiven;
 import health.countersign.domain.Event.ApprovalRefused;
 import health.countersign.domain.Event.BatchCommitted;
 import health.countersign.domain.Event.BatchObjected;
 import health.countersign.domain.Event.BatchSealed;
+import health.countersign.domain.Event.EpochAsked;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Event.Ticked;
 import health.countersign.domain.Event.TransactionRefused;
+import health.countersign.domain.Form;
 import health.countersign.domain.LaneOverlay;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.SignatureVerifier;
-import health.countersign.ledger.LaneTransactions;
+import health.countersign.ledger.Epochs;
+import health.countersign.ledger.Rules;
+import health.countersign.ledger.Tally;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -29,20 +32,41 @@ import java.util.Optional;
  * function of its table and the event alone. Not for several threads.
  */
 public final class LaneBook {
-    /** What the parts of the book share. */
+    /** What the parts of the book share, in one epoch. */
     record Parts(
-            BatchCheck check,
+            Rules rules,
             Changes changes,
             Waiting waiting,
             CommittedLane ledger,
             Conclusions conclusions,
             LateRefusals late,
-            Flight flight) {}
+            Flight flight,
+            NextEpoch next) {
+        BatchCheck check() {
+            return rules.check();
+        }
 
-    private final Parts parts;
-    private final Intake intake;
-    private final Drafting drafting;
-    private final Sealing sealing;
+        Parts under(Rules other) {
+            return new Parts(other, changes, waiting, ledger, conclusions, late, flight, next);
+        }
+
+        /** What a member has asked to follow this epoch. */
+        Optional<Amendment> asked() {
+            return next.after(rules.version());
+        }
+    }
+
+    private final Epochs epochs;
+    private final SignatureVerifier verifier;
+    private final Table table;
+    private final String laneId;
+    private Parts parts;
+    private Intake intake;
+    private Drafting drafting;
+    private Sealing sealing;
+
+    /** The version by which open changes were last weighed; after a start nobody knows. */
+    private long weighed = 1;
 
     /** Opens the book of a lane with whatever its table remembers, and nothing else that tells of the ledger. */
     public LaneBook(Consortium consortium, int lane, SignatureVerifier verifier, Table table) {
@@ -50,34 +74,44 @@ public final class LaneBook {
                 consortium,
                 verifier,
                 table,
-                LaneOverlay.genesis(lane, consortium.lanes().get(lane)));
+                LaneOverlay.genesis(lane, consortium.lanes().get(lane)),
+                new Epochs(consortium, verifier));
     }
 
     /**
      * Opens the book of a lane with whatever its table remembers.
      *
      * @param truth what this process has read of the ledger's lane; it moves by itself, and may be behind the log
+     * @param epochs what it has read of lane 0
+     * @throws CannotJudgeException if the table is of an epoch that this process has not read yet
      */
-    public LaneBook(Consortium consortium, SignatureVerifier verifier, Table table, LaneState truth) {
-        int lane = truth.lane();
-        ConsortiumDocument document = consortium.document();
-        String laneId = consortium.lanes().get(lane);
-        LaneTransactions transactions = new LaneTransactions(document);
+    public LaneBook(Consortium consortium, SignatureVerifier verifier, Table table, LaneState truth, Epochs epochs) {
+        this.epochs = epochs;
+        this.verifier = verifier;
+        this.table = table;
+        this.laneId = consortium.lanes().get(truth.lane());
         Changes changes = new Changes(table, truth);
         Waiting waiting = new Waiting(table);
-        CommittedLane ledger = new CommittedLane(table, changes, truth, lane, laneId);
-        parts = new Parts(
-                new BatchCheck(Epoch.first(document), verifier),
+        CommittedLane ledger = new CommittedLane(table, changes, truth, truth.lane(), laneId);
+        Rules rules = epochs.at(ledger.version());
+        Parts restored = new Parts(
+                rules,
                 changes,
                 waiting,
                 ledger,
                 new Conclusions(changes, waiting, ledger),
                 new LateRefusals(table),
-                new Flight(table, transactions, laneId));
-        Repair.of(parts);
-        intake = new Intake(parts, document, table);
-        drafting = new Drafting(parts, document, transactions, laneId);
-        sealing = new Sealing(parts, document, verifier, transactions);
+                new Flight(table, rules.transactions(), laneId),
+                new NextEpoch(table));
+        Repair.of(restored);
+        open(restored);
+    }
+
+    private void open(Parts shared) {
+        parts = shared;
+        intake = new Intake(shared, epochs, verifier, table);
+        drafting = new Drafting(shared, laneId);
+        sealing = new Sealing(shared, verifier);
     }
 
     /**
@@ -87,6 +121,9 @@ public final class LaneBook {
      */
     public Reaction hear(Event event, Moment moment) {
         Reaction reaction = new Reaction();
+        if (parts.ledger().hasEntered()) {
+            follow(reaction);
+        }
         if (event instanceof ProposalSubmitted submitted) {
             intake.proposed(submitted, moment.latest(), reaction);
         } else if (event instanceof ApprovalGiven given) {
@@ -103,8 +140,45 @@ public final class LaneBook {
             sealing.committed(committed, reaction);
         } else if (event instanceof TransactionRefused refused) {
             sealing.refused(refused, reaction);
+        } else if (event instanceof EpochAsked asked) {
+            ask(asked.amendment(), reaction);
         }
         return reaction;
+    }
+
+    /** An epoch goes before a batch that is not assembled: its seals may never come, or be made with a stolen key. */
+    private void ask(Amendment amendment, Reaction reaction) {
+        long version = parts.rules().version();
+        if (amendment.version() != version + 1 || parts.asked().isPresent()) {
+            return;
+        }
+        if (!Tally.counts(parts.rules().epoch(), amendment, verifier)) {
+            reaction.violation("amendment-invalid");
+        } else if (Form.known().containsAll(amendment.forms())) {
+            parts.next().ask(epochs.after(version).orElse(amendment));
+            if (parts.flight().assembled().isEmpty()) {
+                parts.flight().end();
+            }
+        }
+    }
+
+    /** Ends what the ledger has ended without a word in the log, and goes on in the epoch that it is in. */
+    private void follow(Reaction reaction) {
+        CommittedLane ledger = parts.ledger();
+        if (!ledger.isRead()) {
+            return;
+        }
+        ledger.catchUp();
+        sealing.overtaken();
+        parts.conclusions().settle(reaction);
+        if (ledger.version() > parts.rules().version()) {
+            parts.next().forget();
+            open(parts.under(epochs.at(ledger.version())));
+        }
+        if (weighed < ledger.version()) {
+            weighed = ledger.version();
+            new Transition(parts, intake).run(reaction);
+        }
     }
 
     /**
@@ -113,13 +187,11 @@ public final class LaneBook {
      */
     public Reaction draft(int maxChanges) {
         Reaction reaction = new Reaction();
-        if (parts.ledger().isRead()
-                && (parts.ledger().isUnsure() || parts.ledger().isBehind())) {
-            parts.ledger().catchUp();
-            sealing.overtaken();
-            parts.conclusions().settle(reaction);
+        CommittedLane ledger = parts.ledger();
+        if (ledger.isUnsure() || ledger.isBehind() || ledger.hasEntered()) {
+            follow(reaction);
         }
-        if (isIdle()) {
+        if (isIdle() && !awaitsLedger()) {
             drafting.draft(maxChanges, reaction).ifPresent(next -> {
                 parts.flight().begin(next);
                 reaction.say(next.event());
@@ -130,11 +202,26 @@ public final class LaneBook {
 
     /** Whether the lane is idle and something waits, or the ledger may have ended more than was heard of. */
     public boolean mayDraft() {
-        return isIdle() || (parts.ledger().isRead() && parts.ledger().isUnsure());
+        return isIdle()
+                || (parts.ledger().isRead()
+                        && (parts.ledger().isUnsure() || parts.ledger().hasEntered()));
+    }
+
+    /**
+     * Whether it would draft, if this process had read the ledger up to the lane's head: epochs and the numbers of
+     * changes are known from there alone.
+     */
+    public boolean awaitsLedger() {
+        return isIdle()
+                && (parts.rules().version() > 1 || parts.asked().isPresent())
+                && (!parts.ledger().isRead()
+                        || parts.ledger().isBehind()
+                        || parts.ledger().hasEntered());
     }
 
     private boolean isIdle() {
-        return parts.flight().current().isEmpty() && parts.waiting().endorsed() > 0;
+        return parts.flight().current().isEmpty()
+                && (parts.waiting().endorsed() > 0 || parts.asked().isPresent());
     }
 
     /** The batch that was drafted and is not committed yet. */

@@ -6,6 +6,7 @@ import health.countersign.domain.CanonicalJson;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Refusals that came when their change was already committed: they stand in the next batch. */
 final class LateRefusals {
@@ -49,6 +50,14 @@ final class LateRefusals {
             }
         }
         return next;
+    }
+
+    void keepOnly(Predicate<Answer> counts) {
+        Map.copyOf(late.all()).forEach((key, tree) -> {
+            if (!counts.test(ReceivedAnswer.of(tree).answer())) {
+                late.removeKey(key);
+            }
+        });
     }
 
     void remove(List<String> keys) {

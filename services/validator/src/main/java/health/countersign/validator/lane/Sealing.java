@@ -17,7 +17,9 @@ import health.countersign.domain.Seal;
 import health.countersign.domain.Signature;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.ledger.Assembly;
+import health.countersign.ledger.Draft;
 import health.countersign.ledger.LaneTransactions;
+import health.countersign.ledger.Lock.Branch;
 import health.countersign.ledger.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Hears what members and the ledger say to the batch in flight. */
 final class Sealing {
@@ -38,16 +41,12 @@ final class Sealing {
     private final SignatureVerifier verifier;
     private final LaneTransactions transactions;
 
-    Sealing(
-            LaneBook.Parts parts,
-            ConsortiumDocument document,
-            SignatureVerifier verifier,
-            LaneTransactions transactions) {
+    Sealing(LaneBook.Parts parts, SignatureVerifier verifier) {
         this.parts = parts;
-        this.document = document;
+        this.document = parts.rules().document();
         this.policy = document.resolvedSealPolicy();
         this.verifier = verifier;
-        this.transactions = transactions;
+        this.transactions = parts.rules().transactions();
     }
 
     /** A seal counts if it is over the draft in flight; with enough of them the transaction is assembled. */
@@ -58,16 +57,23 @@ final class Sealing {
         if (current.isEmpty() || flight.dropped(seal.organization())) {
             return;
         }
-        byte[] message = current.get().draft().message();
-        boolean verifies = document.organization(seal.organization())
-                .map(member -> verifier.verifies(member.keys().seal(), message, seal.signature()))
-                .orElse(false);
-        if (!verifies) {
+        Draft draft = current.get().draft();
+        Optional<Branch> branch = branches(current.get())
+                .filter(each -> document.organization(seal.organization())
+                        .filter(member -> verifier.verifies(each.of(member), draft.message(), seal.signature()))
+                        .isPresent())
+                .findFirst();
+        if (branch.isEmpty()) {
             reaction.violation("seal-signature");
         } else if (!flight.objections().containsKey(seal.organization())) {
-            flight.seal(seal);
+            flight.seal(branch.get(), seal);
             assemble(current.get(), reaction);
         }
+    }
+
+    /** Offline keys seal only an epoch, which replaces seal keys that are lost. */
+    private static Stream<Branch> branches(InFlight inFlight) {
+        return inFlight.draft().batch().amendment().isPresent() ? Stream.of(Branch.values()) : Stream.of(Branch.SEAL);
     }
 
     /** Only objections that make the seals impossible end a draft. */
@@ -86,7 +92,7 @@ final class Sealing {
                 .orElse(false);
         if (!verifies) {
             reaction.violation("objection-signature");
-        } else if (!flight.seals().containsKey(organization)) {
+        } else if (!flight.seals(Branch.SEAL).containsKey(organization)) {
             flight.object(objection);
             Map<OrganizationId, Objection> objections = flight.objections();
             if (!policy.reachableWithout(objections.keySet())) {
@@ -115,6 +121,7 @@ final class Sealing {
         reaction.alarm("organizations objected to a batch");
         if (broken.isEmpty()) {
             parts.flight().setBack(failed.position().seq());
+            parts.next().forget();
         }
         parts.flight().end();
         broken.forEach((change, condition) -> parts.conclusions()
@@ -144,6 +151,7 @@ final class Sealing {
         }
         reaction.alarm("the ledger permanently refused a transaction: " + refused.error());
         flight.setBack(current.position().seq());
+        parts.next().forget();
         flight.end();
     }
 
@@ -156,8 +164,9 @@ final class Sealing {
 
     /** The seal that does not verify by now, or else, one after the other, those that were used. */
     private void dropOffender(InFlight current, Flight.Assembled assembled, Reaction reaction) {
-        Set<OrganizationId> invalid =
-                transactions.assemble(current.draft(), signatures(), verifier).invalid();
+        Set<OrganizationId> invalid = transactions
+                .assemble(current.draft(), signatures(Branch.SEAL), verifier)
+                .invalid();
         Set<OrganizationId> offenders =
                 invalid.isEmpty() ? Set.of(assembled.sealedBy().get(0)) : invalid;
         offenders.forEach(offender -> {
@@ -170,14 +179,22 @@ final class Sealing {
         if (parts.flight().assembled().isPresent()) {
             return;
         }
-        Map<OrganizationId, Signature> seals = signatures();
-        if (policy.satisfiedBy(seals.keySet())) {
-            Assembly assembly = transactions.assemble(current.draft(), seals, verifier);
-            assembly.transaction().ifPresent(tx -> {
-                parts.flight().assembled(new Flight.Assembled(tx.id(), List.copyOf(assembly.sealedBy())));
-                reaction.say(new TransactionAssembled(current.position(), tx.id(), text(tx)));
-            });
-        }
+        branches(current)
+                .filter(branch -> policy.satisfiedBy(signatures(branch).keySet()))
+                .map(branch -> assembly(current, branch, signatures(branch)))
+                .filter(assembly -> assembly.transaction().isPresent())
+                .findFirst()
+                .ifPresent(assembly -> {
+                    Transaction tx = assembly.transaction().orElseThrow();
+                    parts.flight().assembled(new Flight.Assembled(tx.id(), List.copyOf(assembly.sealedBy())));
+                    reaction.say(new TransactionAssembled(current.position(), tx.id(), text(tx)));
+                });
+    }
+
+    private Assembly assembly(InFlight current, Branch branch, Map<OrganizationId, Signature> seals) {
+        return branch == Branch.SEAL
+                ? transactions.assemble(current.draft(), seals, verifier)
+                : transactions.recover(current.draft(), seals, verifier);
     }
 
     /** Says what was said last of the batch in flight, byte for byte. */
@@ -191,18 +208,19 @@ final class Sealing {
     }
 
     private void repeat(InFlight current, Flight.Assembled assembled, Reaction reaction) {
-        Map<OrganizationId, Signature> used = signatures();
-        used.keySet().retainAll(assembled.sealedBy());
-        transactions
-                .assemble(current.draft(), used, verifier)
-                .transaction()
+        branches(current)
+                .flatMap(branch -> {
+                    Map<OrganizationId, Signature> used = signatures(branch);
+                    used.keySet().retainAll(assembled.sealedBy());
+                    return assembly(current, branch, used).transaction().stream();
+                })
                 .filter(tx -> tx.id().equals(assembled.id()))
-                .ifPresent(tx -> reaction.say(new TransactionAssembled(current.position(), tx.id(), text(tx))));
+                .forEach(tx -> reaction.say(new TransactionAssembled(current.position(), tx.id(), text(tx))));
     }
 
-    private Map<OrganizationId, Signature> signatures() {
+    private Map<OrganizationId, Signature> signatures(Branch branch) {
         Map<OrganizationId, Signature> signatures = new LinkedHashMap<>();
-        parts.flight().seals().forEach((organization, seal) -> signatures.put(organization, seal.signature()));
+        parts.flight().seals(branch).forEach((organization, seal) -> signatures.put(organization, seal.signature()));
         return signatures;
     }
 
@@ -226,6 +244,9 @@ final class Sealing {
         ours.ifPresent(this::keepLateRefusals);
         parts.flight().end();
         ledger.advance(committed.position());
+        if (committed.changes().isEmpty()) {
+            ledger.missed(); // an epoch; or who told of it has not been upgraded, and sees no change that stands
+        }
         committed.changes().forEach(change -> parts.conclusions().commit(change, reaction));
     }
 

@@ -9,6 +9,7 @@ import health.countersign.domain.LaneState;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.json.MalformedJsonException;
+import health.countersign.ledger.Epochs;
 import health.countersign.platform.log.DeadLetter;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.SenderClock;
@@ -40,6 +41,9 @@ import org.slf4j.LoggerFactory;
 final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     private static final Logger LOG = LoggerFactory.getLogger(LaneProcessor.class);
     private static final Duration AT_ONCE = Duration.ofMillis(1);
+
+    /** This process hears of a commit from the ledger at about the same time as from the log. */
+    private static final Duration LEDGER_IS_READ = Duration.ofMillis(25);
     /** From one transaction to the next, at least, unless there is a batch in it: each costs many requests. */
     private static final long PAUSE_MILLIS = 60;
 
@@ -48,6 +52,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     private final LanePace pace;
     private final LaneBoard board;
     private final IntFunction<LaneState> ledger;
+    private final Epochs epochs;
     private final StuckChanges stuck;
     private ProcessorContext<byte[], byte[]> context;
     private LaneBook book;
@@ -64,7 +69,9 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
             SignatureVerifier verifier,
             LanePace pace,
             LaneBoard board,
-            IntFunction<LaneState> ledger) {
+            IntFunction<LaneState> ledger,
+            Epochs epochs) {
+        this.epochs = epochs;
         this.consortium = consortium;
         this.verifier = verifier;
         this.pace = pace;
@@ -79,7 +86,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
         context = processorContext;
         lane = context.taskId().partition();
         StoredTable table = new StoredTable(context.getStateStore(LaneTopology.STORE));
-        book = new LaneBook(consortium, verifier, table, ledger.apply(lane));
+        book = new LaneBook(consortium, verifier, table, ledger.apply(lane), epochs);
         lastDraft = 0;
         lastCommit = 0;
         lastAnswer = context.currentSystemTimeMs();
@@ -139,7 +146,10 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
 
     /** While something has a deadline or waits for its batch: what is scheduled costs a transaction each time. */
     private void askWhileSomethingIsDue() {
-        if (book.nextDeadline().isEmpty() && book.waiting() == 0 && !book.mayDraft()) {
+        if (book.nextDeadline().isEmpty()
+                && book.waiting() == 0
+                && book.inFlight().isEmpty()
+                && !book.mayDraft()) {
             ticking.ifPresent(Cancellable::cancel);
             ticking = Optional.empty();
             stuck.clear(lane);
@@ -175,6 +185,9 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
                 lastDraft = context.currentSystemTimeMs();
             }
             pass(reaction, timestamp);
+            if (book.awaitsLedger() && nextDraft.isEmpty()) {
+                draftIn(LEDGER_IS_READ);
+            }
         } else if (book.mayDraft() && nextDraft.isEmpty()) {
             draftIn(Duration.ofMillis(wait));
         }

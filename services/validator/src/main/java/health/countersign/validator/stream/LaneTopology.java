@@ -4,6 +4,7 @@ import health.countersign.domain.Consortium;
 import health.countersign.domain.LaneOverlay;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.SignatureVerifier;
+import health.countersign.ledger.Epochs;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topic;
 import java.nio.charset.StandardCharsets;
@@ -39,27 +40,31 @@ public final class LaneTopology {
                 verifier,
                 pace,
                 board,
-                lane -> LaneOverlay.genesis(lane, consortium.lanes().get(lane)));
+                lane -> LaneOverlay.genesis(lane, consortium.lanes().get(lane)),
+                new Epochs(consortium, verifier));
     }
 
     /**
      * The topology for this consortium.
      *
      * @param ledger what this process has read of each lane of the ledger; asked by any thread
+     * @param epochs what it has read of lane 0
      */
     public static Topology of(
             Consortium consortium,
             SignatureVerifier verifier,
             LanePace pace,
             LaneBoard board,
-            IntFunction<LaneState> ledger) {
+            IntFunction<LaneState> ledger,
+            Epochs epochs) {
         Topology topology = new Topology();
         String[] sources = {"heard-proposals", "heard-answers", "heard-seals", "heard-outcomes"};
         Topic[] topics = {Topic.PROPOSALS, Topic.ANSWERS, Topic.SEALS, Topic.OUTCOMES};
         for (int i = 0; i < sources.length; i++) {
             topology.addSource(sources[i], new ByteArrayDeserializer(), new ByteArrayDeserializer(), topics[i].wire());
         }
-        topology.addProcessor(PROCESSOR, () -> new LaneProcessor(consortium, verifier, pace, board, ledger), sources);
+        topology.addProcessor(
+                PROCESSOR, () -> new LaneProcessor(consortium, verifier, pace, board, ledger, epochs), sources);
         topology.addStateStore(
                 Stores.keyValueStoreBuilder(Stores.persistentKeyValueStore(STORE), Serdes.String(), Serdes.ByteArray())
                         .withCachingEnabled()

@@ -6,10 +6,9 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.LaneOverlay;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.Parties;
-import health.countersign.domain.Proposal;
 import health.countersign.domain.TouchKey;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A lane as far as it is judged. Any thread may ask, and never waits for a transaction that is being judged. */
 final class JudgedLane implements LaneState {
@@ -19,15 +18,17 @@ final class JudgedLane implements LaneState {
         this.state = state;
     }
 
-    /** The same lane at the same place, with less in memory. */
-    synchronized void replace(LaneOverlay same) {
-        state = same;
+    /**
+     * The same lane at the same place, with less in memory. Nobody asks meanwhile: what lies beneath has moved, and
+     * changes would be counted twice.
+     */
+    synchronized void replace(Supplier<LaneOverlay> same) {
+        state = same.get();
     }
 
-    /** The lane moves on by a transaction of which these changes stand. */
-    synchronized void advance(String transaction, List<Proposal> changes) {
-        changes.forEach(state::apply);
-        state.advance(transaction);
+    /** The lane moves on by a transaction. */
+    synchronized void advance(LaneSnapshot.Step step) {
+        step.take(state);
     }
 
     @Override

@@ -110,7 +110,10 @@ final class LaneReport {
         Future<List<Event>> said = vertx.executeBlocking(
                 () -> {
                     truth.keep(place, offset);
-                    return outcome == null ? truth.judged(tx, height) : truth.recall(tx, outcome);
+                    // Without a change that stands it may be an epoch, or one that its judge could not read.
+                    return outcome == null || outcome.changes().isEmpty()
+                            ? truth.judged(tx, height)
+                            : truth.recall(tx, outcome);
                 },
                 false);
         return said.map(judged -> {

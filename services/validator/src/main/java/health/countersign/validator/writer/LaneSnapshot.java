@@ -1,20 +1,28 @@
 package health.countersign.validator.writer;
 
+import health.countersign.domain.Amendment;
+import health.countersign.domain.Batch;
+import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.CardNumber;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
+import health.countersign.domain.LaneOverlay;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.TouchKey;
+import health.countersign.json.JsonLimits;
+import health.countersign.json.StrictJson;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /** One lane in {@link LaneSnapshots}, up to a transaction of which the log has heard. */
 final class LaneSnapshot implements LaneState {
@@ -28,6 +36,7 @@ final class LaneSnapshot implements LaneState {
     private final String genesis;
     private String head;
     private long seq;
+    private long version;
     private long heardAt;
 
     /** @param genesis the id of the lane's first transaction */
@@ -40,6 +49,22 @@ final class LaneSnapshot implements LaneState {
         this.head = stored[0];
         this.seq = Long.parseLong(stored[1]);
         this.heardAt = Long.parseLong(stored[2]);
+        this.version = lanes.get(key("version", "")).map(Long::parseLong).orElse(1L);
+    }
+
+    /** Whether all of it was judged by a program that knows epochs: an earlier one takes them for faults. */
+    boolean knowsEpochs() {
+        return seq == 0 || lanes.get(key("judged", "")).equals(Optional.of(head));
+    }
+
+    /** With which the lane has come to its version, in their order. */
+    List<Amendment> amendments() {
+        return LongStream.rangeClosed(2, version)
+                .mapToObj(each ->
+                        lanes.get(key("amendment", String.valueOf(each))).orElseThrow())
+                .map(json -> Amendment.of(
+                        StrictJson.read(json.getBytes(StandardCharsets.UTF_8), JsonLimits.ofBytes(Batch.MAX_BYTES))))
+                .toList();
     }
 
     /**
@@ -47,8 +72,16 @@ final class LaneSnapshot implements LaneState {
      *
      * @param seq its place in the lane
      * @param changes those of it that stand
+     * @param entered the amendment, if it is an epoch
      */
-    record Step(String transaction, long seq, List<Proposal> changes) {}
+    record Step(String transaction, long seq, List<Proposal> changes, Optional<Amendment> entered) {
+        /** Moves a lane on by it. */
+        void take(LaneOverlay lane) {
+            changes.forEach(lane::apply);
+            entered.ifPresent(amendment -> lane.enter(amendment.version()));
+            lane.advance(transaction);
+        }
+    }
 
     /**
      * Moves on by these transactions.
@@ -60,7 +93,15 @@ final class LaneSnapshot implements LaneState {
         Map<String, String> entries = new HashMap<>();
         steps.forEach(step -> step.changes().forEach(change -> add(entries, change)));
         entries.put(key("head", ""), "%s %d %d".formatted(last.transaction(), last.seq(), offset));
+        entries.put(key("judged", ""), last.transaction());
+        List<Amendment> entered =
+                steps.stream().flatMap(step -> step.entered().stream()).toList();
+        entered.forEach(amendment -> {
+            entries.put(key("amendment", String.valueOf(amendment.version())), CanonicalJson.text(amendment.tree()));
+            entries.put(key("version", ""), String.valueOf(amendment.version()));
+        });
         lanes.put(entries);
+        entered.forEach(amendment -> version = amendment.version());
         head = last.transaction();
         seq = last.seq();
         heardAt = offset;
@@ -70,11 +111,16 @@ final class LaneSnapshot implements LaneState {
         Header header = change.header();
         String id = change.id().hex();
         entries.put(key("committed", id), "");
-        header.touches().forEach(touch -> entries.put(version(header.card(), touch.key()), id));
-        if (header.opensCard()) {
+        header.touches().forEach(touch -> entries.put(touched(header.card(), touch.key()), id));
+        String next = key("next", header.card().value());
+        long number = next(Optional.ofNullable(entries.get(next)).or(() -> lanes.get(next)))
+                .number();
+        entries.put(next, (number + 1) + " " + id);
+        if (header.newParties().isPresent()) {
             entries.put(
                     key("parties", header.card().value()),
-                    header.parties()
+                    header.newParties()
+                            .get()
                             .listed()
                             .map(listed ->
                                     listed.stream().map(OrganizationId::value).collect(Collectors.joining(" ")))
@@ -82,7 +128,7 @@ final class LaneSnapshot implements LaneState {
         }
     }
 
-    private String version(CardId card, TouchKey touched) {
+    private String touched(CardId card, TouchKey touched) {
         return key("current", card.value() + "|" + touched.hex());
     }
 
@@ -113,7 +159,7 @@ final class LaneSnapshot implements LaneState {
 
     @Override
     public long version() {
-        return 1;
+        return version;
     }
 
     @Override
@@ -128,7 +174,7 @@ final class LaneSnapshot implements LaneState {
 
     @Override
     public Optional<ChangeId> current(CardId card, TouchKey key) {
-        return lanes.get(version(card, key)).map(ChangeId::new);
+        return lanes.get(touched(card, key)).map(ChangeId::new);
     }
 
     @Override

@@ -6,6 +6,7 @@ import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.domain.Event.TransactionRefused;
 import health.countersign.domain.LaneState;
 import health.countersign.json.MalformedJsonException;
+import health.countersign.ledger.Epochs;
 import health.countersign.ledger.InvalidTransactionException;
 import health.countersign.ledger.LaneFollower;
 import health.countersign.ledger.Ledger;
@@ -220,6 +221,11 @@ public final class LedgerWriter {
     /** What the ledger says of a lane, as far as this process has judged it; for any thread, once this has started. */
     public LaneState lane(int lane) {
         return lanes.get(lane).state();
+    }
+
+    /** The epochs of lane 0, as far as this process has judged it. */
+    public Epochs epochs() {
+        return truths.epochs();
     }
 
     /** How long the longest-standing transaction may be unknown before somebody should look. */

@@ -1,9 +1,9 @@
 package health.countersign.validator.writer;
 
+import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
 import health.countersign.domain.BatchCheck;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.Consortium;
 import health.countersign.domain.Digest;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Event;
@@ -14,7 +14,6 @@ import health.countersign.domain.LaneState;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.Proposal;
-import health.countersign.domain.SignatureVerifier;
 import health.countersign.domain.Subject;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.TransactionVerdict;
@@ -24,6 +23,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,8 +38,8 @@ final class VerifiedLane {
     private final JudgedLane judged;
     private LaneOverlay state;
 
-    VerifiedLane(Consortium consortium, LaneSnapshot kept, SignatureVerifier signatures) {
-        this.verifier = new Verifier(consortium, signatures);
+    VerifiedLane(Verifier verifier, LaneSnapshot kept) {
+        this.verifier = verifier;
         this.kept = kept;
         this.state = new LaneOverlay(kept);
         this.judged = new JudgedLane(new LaneOverlay(kept));
@@ -57,27 +57,27 @@ final class VerifiedLane {
             return;
         }
         try {
-            kept.advance(heard, offset);
+            judged.replace(() -> {
+                kept.advance(heard, offset);
+                heard.forEach(step -> later.remove());
+                return current();
+            });
         } catch (UncheckedIOException e) {
             LOG.atWarn().setCause(e).log("failed to store the position of a lane; retrying with the next batch");
             return;
         }
-        heard.forEach(step -> later.remove());
         state = current();
-        judged.replace(current());
     }
 
     private LaneOverlay current() {
         LaneOverlay current = new LaneOverlay(kept);
-        later.forEach(step -> {
-            step.changes().forEach(current::apply);
-            current.advance(step.transaction());
-        });
+        later.forEach(step -> step.take(current));
         return current;
     }
 
     /** Moves on by a transaction and says what there is to say: the batch first, then each change that stands. */
     List<Event> judged(Transaction tx, long height) {
+        long before = state.version();
         TransactionVerdict verdict = judge(tx);
         LedgerPosition position = new LedgerPosition(state.lane(), verdict.seq(), tx.id(), height);
         List<EndorsedChange> standing = verdict.changes().stream()
@@ -96,7 +96,10 @@ final class VerifiedLane {
                                     .orElse("some of its changes"))
                     .log("a committed transaction failed verification, although members sealed it");
         }
-        advanced(tx, standing.stream().map(EndorsedChange::proposal).toList());
+        advanced(
+                tx,
+                standing.stream().map(EndorsedChange::proposal).toList(),
+                state.version() > before ? Batch.amendmentIn(tx.metadata()) : Optional.empty());
         List<ChangeId> ids = standing.stream().map(EndorsedChange::id).toList();
         return outcomes(
                 new BatchCommitted(position, Digest.ofBytes(tx.message(0)), ids),
@@ -120,12 +123,12 @@ final class VerifiedLane {
         }
     }
 
-    /** Moves on by a transaction that was judged before, and says what was said then. */
+    /** Moves on by a transaction of which changes were found to stand, and says what was said then. */
     List<Event> recall(Transaction tx, BatchCommitted told) {
-        List<Proposal> changes = told.changes().isEmpty() ? List.of() : changes(tx, Set.copyOf(told.changes()));
+        List<Proposal> changes = changes(tx, Set.copyOf(told.changes()));
         changes.forEach(state::apply);
         state.advance(tx.id());
-        advanced(tx, changes);
+        advanced(tx, changes, Optional.empty());
         return outcomes(told, changes);
     }
 
@@ -140,10 +143,11 @@ final class VerifiedLane {
         }
     }
 
-    private void advanced(Transaction tx, List<Proposal> changes) {
+    private void advanced(Transaction tx, List<Proposal> changes, Optional<Amendment> entered) {
         if (state.head().equals(tx.id())) {
-            later.add(new LaneSnapshot.Step(tx.id(), state.seq(), changes));
-            judged.advance(tx.id(), changes);
+            LaneSnapshot.Step step = new LaneSnapshot.Step(tx.id(), state.seq(), changes, entered);
+            later.add(step);
+            judged.advance(step);
         }
     }
 

@@ -2,6 +2,8 @@ package health.countersign.validator.writer;
 
 import health.countersign.domain.Consortium;
 import health.countersign.domain.SignatureVerifier;
+import health.countersign.ledger.Epochs;
+import health.countersign.ledger.Verifier;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,12 +12,12 @@ import java.util.stream.IntStream;
 /** All lanes of a consortium as the ledger has them, from what this process has kept of them on. Blocks. */
 public final class VerifiedLanes implements AutoCloseable {
     private final Consortium consortium;
-    private final SignatureVerifier signatures;
+    private final Verifier verifier;
     private final LaneSnapshots kept;
 
     private VerifiedLanes(Consortium consortium, SignatureVerifier signatures, LaneSnapshots kept) {
         this.consortium = consortium;
-        this.signatures = signatures;
+        this.verifier = new Verifier(consortium, signatures);
         this.kept = kept;
     }
 
@@ -36,10 +38,22 @@ public final class VerifiedLanes implements AutoCloseable {
 
     /** Each lane where it was when it was last kept. */
     List<VerifiedLane> read() {
+        if (!snapshots().stream().allMatch(LaneSnapshot::knowsEpochs)) {
+            forget();
+        }
+        List<LaneSnapshot> lanes = snapshots();
+        lanes.get(0).amendments().forEach(epochs()::enter);
+        return lanes.stream().map(lane -> new VerifiedLane(verifier, lane)).toList();
+    }
+
+    private List<LaneSnapshot> snapshots() {
         return IntStream.range(0, ids().size())
                 .mapToObj(lane -> new LaneSnapshot(kept, lane, ids().get(lane)))
-                .map(lane -> new VerifiedLane(consortium, lane, signatures))
                 .toList();
+    }
+
+    Epochs epochs() {
+        return verifier.epochs();
     }
 
     /** Every lane begins with its genesis again. */

@@ -20,6 +20,7 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.domain.Subject;
 import health.countersign.domain.Touch;
+import health.countersign.ledger.Epochs;
 import health.countersign.validator.Members;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,7 +45,8 @@ final class Lane {
     private long order;
 
     private LaneBook open() {
-        return new LaneBook(members.consortium(), Members.ED25519, table, truth);
+        return new LaneBook(
+                members.consortium(), Members.ED25519, table, truth, new Epochs(members.consortium(), Members.ED25519));
     }
 
     /** As after a crash: everything but the table is gone. */

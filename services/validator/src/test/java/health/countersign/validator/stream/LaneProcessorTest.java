@@ -9,6 +9,7 @@ import health.countersign.domain.Event.ApprovalGiven;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.LaneOverlay;
 import health.countersign.domain.Proposal;
+import health.countersign.ledger.Epochs;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.settings.Settings;
@@ -37,7 +38,8 @@ class LaneProcessorTest {
             Members.ED25519,
             Settings.of(LanePace.class, Map.of()),
             new LaneBoard(new SimpleMeterRegistry()),
-            lane -> LaneOverlay.genesis(lane, members.consortium().lanes().get(lane)));
+            lane -> LaneOverlay.genesis(lane, members.consortium().lanes().get(lane)),
+            new Epochs(members.consortium(), Members.ED25519));
 
     @TempDir
     private Path directory;

@@ -13,6 +13,7 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.TouchKey;
 import health.countersign.ledger.Transaction;
+import health.countersign.ledger.Verifier;
 import health.countersign.platform.log.Bounds;
 import health.countersign.validator.Members;
 import io.vertx.core.Vertx;
@@ -106,7 +107,8 @@ class LaneSnapshotTest {
     }
 
     private VerifiedLane truth(LaneSnapshots lanes) {
-        return new VerifiedLane(members.consortium(), new LaneSnapshot(lanes, 0, genesis), Members.ED25519);
+        return new VerifiedLane(
+                new Verifier(members.consortium(), Members.ED25519), new LaneSnapshot(lanes, 0, genesis));
     }
 
     private LaneReport report(LaneSnapshots lanes) {

@@ -15,6 +15,7 @@ import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.LaneFollower;
 import health.countersign.ledger.LedgerException.LedgerRefused;
 import health.countersign.ledger.Transaction;
+import health.countersign.ledger.Verifier;
 import health.countersign.validator.Gate;
 import health.countersign.validator.Members;
 import io.vertx.core.Future;
@@ -61,7 +62,9 @@ class SendingTest {
         await(ledger.post(members.geneses().get(0)));
         kept = LaneSnapshots.open(directory.resolve("lanes"));
         LaneReport lane = new LaneReport(
-                vertx, new VerifiedLane(members.consortium(), new LaneSnapshot(kept, 0, genesis), Members.ED25519));
+                vertx,
+                new VerifiedLane(
+                        new Verifier(members.consortium(), Members.ED25519), new LaneSnapshot(kept, 0, genesis)));
         follower = LaneFollower.start(
                 vertx, ledger, List.of(new LaneFollower.Lane(genesis, Optional.of(genesis), lane::committed)), OFTEN);
         TransactionAssembled assembled =

@@ -1,0 +1,67 @@
+package health.countersign.member.answer;
+
+import health.countersign.domain.Handover;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
+import health.countersign.domain.TouchKey;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.store.Cards;
+import health.countersign.member.store.Changes;
+import health.countersign.member.store.Entries;
+import health.countersign.member.store.MissingContents;
+import health.countersign.member.store.Session;
+import health.countersign.member.store.Touches;
+
+/** What it means for this organization that a card gets other parties. */
+public final class Handovers {
+    private final MemberIdentity self;
+    private final Session session;
+
+    public Handovers(MemberIdentity self, Session session) {
+        this.self = self;
+        this.session = session;
+    }
+
+    /** Whether the card of a change was handed over, and has other parties than the change names. */
+    public static boolean overtook(Session session, Header header) {
+        return new Cards(session)
+                        .parties(header.card())
+                        .filter(now -> !now.equals(header.parties()))
+                        .isPresent()
+                && new Touches(session)
+                        .current(header.card(), TouchKey.structural(header.card(), TouchKey.CARD))
+                        .flatMap(new Changes(session)::find)
+                        .flatMap(last -> last.evidence().header().handover())
+                        .isPresent();
+    }
+
+    /** Whether a handover lets an organization read what was written into a section before. */
+    public static boolean opens(Handover handover, Section section, OrganizationId organization) {
+        return handover.parties().contains(organization) && (handover.history() || section == Section.IDENTITY);
+    }
+
+    /** A handover is committed: what it opens to this organization is missing, and is asked of the other readers. */
+    public void commit(Header header, Handover handover) {
+        Cards cards = new Cards(session);
+        cards.handOver(header.card(), Parties.of(handover.parties()));
+        if (handover.parties().contains(self.id())) {
+            new Changes(session)
+                    .ofCard(header.card())
+                    .forEach(earlier -> want(earlier.evidence().proposal(), handover));
+        } else if (self.isAmong(header.parties())) {
+            cards.leave(header.card());
+        }
+    }
+
+    private void want(Proposal earlier, Handover handover) {
+        Header header = earlier.header();
+        if (opens(handover, header.section(), self.id())
+                && self.reads(header.section())
+                && new Entries(session).of(earlier.id()).isEmpty()) {
+            new MissingContents(session).add(earlier.id(), header.card(), header.section());
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package health.countersign.member.submit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.CardId;
+import health.countersign.domain.Fields;
+import health.countersign.domain.Handover;
+import health.countersign.domain.MalformedException;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import health.countersign.json.JsonLimits;
+import health.countersign.json.MalformedJsonException;
+import health.countersign.json.StrictJson;
+import health.countersign.member.content.Content;
+import health.countersign.member.identity.MemberIdentity;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * Reads the body of a handover: {@code {parties, history, reason?}}. Its content is one {@code Organization} for the
+ * author, so that the card says who handed it over.
+ */
+public final class HandoverReader {
+    private static final Duration DEADLINE = Duration.ofDays(1);
+
+    private HandoverReader() {}
+
+    /** @throws MalformedException if the body is no handover */
+    public static Submission read(MemberIdentity self, CardId card, byte[] body) {
+        Fields fields = Fields.of(tree(body));
+        List<OrganizationId> parties = fields.list("parties", id -> new OrganizationId((String) id));
+        if (parties.isEmpty()) {
+            throw fields.malformed("parties", "'parties' must name an organization");
+        }
+        Handover handover = new Handover(List.copyOf(new TreeSet<>(parties)), fields.bool("history"));
+        String reason = fields.has("reason") ? fields.string("reason") : "";
+        fields.end();
+        Content.Entry entry = author(self);
+        List<JsonNode> resources = List.of(entry.resource());
+        return new Submission(
+                card,
+                Optional.empty(),
+                Section.IDENTITY,
+                reason,
+                List.of(entry),
+                resources,
+                Set.of(),
+                List.of(),
+                Map.of(),
+                Set.of(),
+                DEADLINE,
+                Optional.of(handover));
+    }
+
+    private static Object tree(byte[] body) {
+        try {
+            return StrictJson.read(body, JsonLimits.BODY);
+        } catch (MalformedJsonException e) {
+            throw new MalformedException("", "the body is not valid JSON");
+        }
+    }
+
+    /** With the same id on every card, and no other organization writes it. */
+    private static Content.Entry author(MemberIdentity self) {
+        String member = self.document().version().id() + "/" + self.id();
+        String id =
+                UUID.nameUUIDFromBytes(member.getBytes(StandardCharsets.UTF_8)).toString();
+        String name = self.epoch()
+                .everMember(self.id())
+                .map(Organization::name)
+                .orElse(self.id().value());
+        byte[] resource = CanonicalJson.bytes(Map.of("resourceType", "Organization", "id", id, "name", name));
+        return new Content.Entry("Organization", id, Bytes.of(resource));
+    }
+}

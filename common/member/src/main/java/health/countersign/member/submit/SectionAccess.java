@@ -1,0 +1,100 @@
+package health.countersign.member.submit;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Handover;
+import health.countersign.domain.Header;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Section;
+import health.countersign.domain.TouchKey;
+import health.countersign.domain.Wrap;
+import health.countersign.member.keys.KeyWrapper;
+import health.countersign.member.keys.SectionKeys;
+import health.countersign.member.keys.SectionStart;
+import health.countersign.member.store.Changes;
+import health.countersign.member.store.Proposals;
+import health.countersign.member.store.SectionKeyTable;
+import health.countersign.member.store.Session;
+import health.countersign.member.store.StoredProposal;
+import health.countersign.member.store.Touches;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the keys under which a change is encrypted. A section gets a new key with its first change after its readers or
+ * their keys have changed: so who has left, or has stolen a key, reads nothing later, and who has come nothing earlier.
+ */
+final class SectionAccess {
+    private final Session session;
+    private final Epoch epoch;
+    private final KeyWrapper author;
+    private final CardId card;
+
+    SectionAccess(Session session, Epoch epoch, KeyWrapper author, CardId card) {
+        this.session = session;
+        this.epoch = epoch;
+        this.author = author;
+        this.card = card;
+    }
+
+    /**
+     * The keys for a change.
+     *
+     * @param wraps of fresh keys, which the change brings; else none
+     * @param latest the change that last gave the section keys
+     */
+    record Access(SectionKeys keys, List<Wrap> wraps, Optional<ChangeId> latest) {
+        boolean isFresh() {
+            return !wraps.isEmpty();
+        }
+    }
+
+    /** @throws NotYetException if the section has keys that have not come here */
+    Access to(Section section, Parties parties) {
+        Optional<ChangeId> latest =
+                new Touches(session).latest(card, TouchKey.structural(card, TouchKey.keys(section)));
+        Optional<SectionKeys> keys = latest.flatMap(change -> new SectionKeyTable(session).of(card, section, change))
+                .map(SectionKeyTable.Brought::keys);
+        if (latest.isPresent() && fit(latest.get(), section, parties)) {
+            return new Access(keys.orElseThrow(NotYetException::card), List.of(), latest);
+        }
+        Optional<Bytes> index = latest.map(started -> keys.map(SectionKeys::index)
+                .or(() -> new SectionKeyTable(session).index(card, section))
+                .orElseThrow(NotYetException::card));
+        SectionStart fresh = SectionStart.make(epoch, card, section, parties, author, index);
+        return new Access(fresh.keys(), fresh.wraps(), latest);
+    }
+
+    /** Whether the keys that a change brought went to those who read the section today, and to nobody else. */
+    private boolean fit(ChangeId bringing, Section section, Parties parties) {
+        if (epoch.version() == 1) {
+            return true;
+        }
+        Header header = new Changes(session)
+                .find(bringing)
+                .map(committed -> committed.evidence().header())
+                .or(() -> new Proposals(session).find(bringing).map(StoredProposal::header))
+                .orElseThrow(NotYetException::card);
+        Epoch made = epoch.at(header.consortium()).orElseThrow(NotYetException::card);
+        return made.audience(section, header.parties()).equals(epoch.audience(section, parties));
+    }
+
+    /** The index keys of the other sections, for who becomes a reader by a handover: without them it cannot write. */
+    List<Wrap> indexKeys(Parties before, Handover handover) {
+        List<Wrap> wraps = new ArrayList<>();
+        for (Section section : EnumSet.complementOf(EnumSet.of(Section.IDENTITY))) {
+            new SectionKeyTable(session)
+                    .index(card, section)
+                    .ifPresent(index -> epoch.readers(section, Parties.of(handover.parties())).stream()
+                            .filter(reader -> !epoch.names(before, reader))
+                            .map(reader -> epoch.document().organization(reader).orElseThrow())
+                            .forEach(reader ->
+                                    wraps.add(author.wrap(card, section, index, Wrap.Purpose.INDEX, reader))));
+        }
+        return wraps;
+    }
+}
