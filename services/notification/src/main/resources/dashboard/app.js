@@ -22,7 +22,7 @@ const STATES = {
   withdrawn: 'access withdrawn',
 };
 
-/** How often the page asks when each member was last heard. */
+/** How often the page asks who the members are, and when each was last heard. */
 const MEMBERS_MILLIS = 15_000;
 const TOLD_MILLIS = 500;
 
@@ -36,7 +36,7 @@ class Page {
     this.cards = 0;
     this.filters = new Filters(consortium, () => this.touch());
     this.flow = new Flow(consortium, (change) => this.select(change));
-    this.members = new Members(consortium.tree, () => this.showMembers());
+    this.members = new Members(consortium, () => this.showMembers());
     this.detail = new Detail(consortium, this.members.element, {
       close: () => this.close(),
       showCard: (card) => this.filters.showCard(card),
@@ -50,7 +50,7 @@ class Page {
     });
     this.stream.subscribe('flow', {}, 'recent', (event) => this.take(event), () => this.state('live', {}));
     this.search = new Search({ server, records, stream: this.stream, consortium, changed: () => this.touch() });
-    setText(byId('consortium'), `${consortium.tree.consortium}, version ${consortium.tree.version} · ${consortium.tree.lanes} lanes ·`);
+    this.showVersion();
     setText(byId('caller'), `as ${consortium.name(consortium.caller)}`);
     document.addEventListener('keydown', (event) => { if (event.key === 'Escape' && byId('detail').dataset.open === 'true') this.close(); });
     byId('search').addEventListener('submit', (event) => {
@@ -92,13 +92,21 @@ class Page {
 
   async lookAtMembers() {
     try {
-      this.members.show(await this.server.ask('v1/consortium'));
+      this.consortium.take(await this.server.ask('v1/consortium'));
+      this.members.show();
+      this.showVersion();
     } catch {
       // The stream says that the service is away, and this is asked again.
     }
   }
 
+  showVersion() {
+    const { consortium, version, lanes } = this.consortium.tree;
+    setText(byId('consortium'), `${consortium}, version ${version} · ${lanes} lanes ·`);
+  }
+
   showMembers() {
+    this.lookAtMembers();
     this.close();
     byId('detail').dataset.open = 'true';
     byId('detail').focus();

@@ -1,9 +1,13 @@
 // Who the members are and what codes mean, so that people read names and sentences.
 
 export class Consortium {
-  constructor(tree) {
+  constructor(tree) { this.take(tree); }
+
+  /** Amendments change it while the page is open. */
+  take(tree) {
     this.tree = tree;
-    this.names = new Map(tree.organizations.map((each) => [each.id, each.name]));
+    const named = [...tree.pending.flatMap((amendment) => amendment.joining), ...tree.former, ...tree.organizations];
+    this.names = new Map(named.map((each) => [each.id, each.name]));
     this.sections = new Map(tree.sections.map((each) => [each.id, each]));
   }
 
@@ -12,7 +16,7 @@ export class Consortium {
   name(organization) { return this.names.get(organization) ?? organization; }
 
   roles(organization) {
-    return this.tree.organizations.find((each) => each.id === organization)?.roles ?? [];
+    return [...this.tree.organizations, ...this.tree.former].find((each) => each.id === organization)?.roles ?? [];
   }
 
   /** Whom the policy of a section names for an author, where the stream has not said it. */

@@ -1,5 +1,6 @@
-// The members, and who has been silent since when.
+// The members, how old their keys are, and who has been silent since when.
 
+import { amendments } from './amendments.js';
 import { byId, el, fullTime, setText, timeOfDay } from './elements.js';
 
 /** Whoever has said nothing for so long, while others have, is silent. */
@@ -9,14 +10,17 @@ const heard = (member) => Date.parse(member.lastHeard ?? '');
 
 export class Members {
   /** @param open shows the list */
-  constructor(tree, open) {
+  constructor(consortium, open) {
+    this.consortium = consortium;
+    this.amendments = el('div');
     this.list = el('ul', { class: 'members' });
-    this.element = el('section', { 'aria-labelledby': 'members-title' }, el('h2', { id: 'members-title' }, 'Members'), this.list);
+    this.element = el('section', { 'aria-labelledby': 'members-title' }, el('h2', { id: 'members-title' }, 'Members'), this.list, this.amendments);
     byId('members').addEventListener('click', open);
-    this.show(tree);
+    this.show();
   }
 
-  show({ organizations, heardSince }) {
+  show() {
+    const { organizations, heardSince, pending } = this.consortium.tree;
     const latest = Math.max(0, ...organizations.map(heard).filter(Number.isFinite));
     const isSilent = (member) => latest > 0 && !(latest - heard(member) < SILENT_MILLIS);
     const silent = organizations.filter(isSilent);
@@ -26,10 +30,13 @@ export class Members {
       return isSilent(member) ? `silent since ${fullTime(heard(member))}` : `heard at ${timeOfDay(heard(member))}`;
     };
     this.list.replaceChildren(...organizations.map((member) => el('li', { 'data-silent': String(isSilent(member)) },
-      el('strong', {}, member.name), el('span', { class: 'quiet' }, member.roles.join(', ')), el('span', { class: 'heard' }, words(member)))));
+      el('strong', {}, member.name), el('span', { class: 'quiet' }, member.roles.join(', ')), el('span', { class: 'heard' }, words(member)),
+      el('span', { class: 'keys' }, `keys since ${member.keysSince ? fullTime(Date.parse(member.keysSince)) : 'the founding'}`))));
+    this.amendments.replaceChildren(...amendments(this.consortium));
     const button = byId('members');
     button.hidden = false;
     button.dataset.silent = String(silent.length > 0);
-    setText(button, `${organizations.length} members${silent.length ? `, ${silent.length} silent` : ''}`);
+    const waiting = pending.length ? `, ${pending.length} amendment${pending.length > 1 ? 's' : ''} pending` : '';
+    setText(button, `${organizations.length} members${silent.length ? `, ${silent.length} silent` : ''}${waiting}`);
   }
 }

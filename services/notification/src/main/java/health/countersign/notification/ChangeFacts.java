@@ -1,6 +1,7 @@
 package health.countersign.notification;
 
-import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
@@ -8,20 +9,26 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Subject;
 import health.countersign.domain.UnsatisfiablePolicyException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What stays the same over the life of a change and decides who hears of it.
  *
+ * @param parties of the card before the change, by name
  * @param named the organizations that the section's policy names for this card and author, ascending
+ * @param handover the parties that it gives the card, if it gives it others
  */
-record ChangeFacts(Subject subject, Parties parties, List<OrganizationId> named) {
-    static ChangeFacts of(Proposal proposal, ConsortiumDocument document) {
-        return new ChangeFacts(Subject.of(proposal), proposal.header().parties(), named(proposal.header(), document));
+record ChangeFacts(Subject subject, Parties parties, List<OrganizationId> named, Optional<Handover> handover) {
+    /** @param epoch the version that the proposal names */
+    static ChangeFacts of(Proposal proposal, Epoch epoch) {
+        Header header = proposal.header();
+        return new ChangeFacts(
+                Subject.of(proposal), epoch.named(header.parties()), named(header, epoch), header.handover());
     }
 
-    private static List<OrganizationId> named(Header header, ConsortiumDocument document) {
+    private static List<OrganizationId> named(Header header, Epoch epoch) {
         try {
-            return document.resolve(header.section(), header.parties(), header.author()).organizations().stream()
+            return epoch.resolve(header.section(), header.parties(), header.author()).organizations().stream()
                     .sorted()
                     .toList();
         } catch (UnsatisfiablePolicyException nobody) {

@@ -1,27 +1,35 @@
 package health.countersign.notification;
 
+import health.countersign.domain.Amendment;
 import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.Parties;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionTerms;
 import health.countersign.domain.UnsatisfiablePolicyException;
+import health.countersign.ledger.Ballot;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** What a page needs to know of the consortium to show names instead of ids: {@code GET /v1/consortium}. */
 final class ConsortiumTree {
+    private final Versions versions;
+    private final Epoch epoch;
     private final ConsortiumDocument document;
     private final Sentences sentences;
     private final Voices voices;
 
-    ConsortiumTree(ConsortiumDocument document, Sentences sentences, Voices voices) {
-        this.document = document;
+    ConsortiumTree(Versions versions, Sentences sentences, Voices voices) {
+        this.versions = versions;
+        this.epoch = versions.inForce();
+        this.document = epoch.document();
         this.sentences = sentences;
         this.voices = voices;
     }
@@ -30,12 +38,16 @@ final class ConsortiumTree {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("consortium", document.version().id());
         tree.put("version", document.version().version());
+        versions.since(epoch).ifPresent(time -> tree.put("versionSince", time.toString()));
         tree.put("caller", caller.value());
         tree.put("lanes", document.lanes());
+        tree.put("lanesEntered", versions.lanesIn(epoch));
         tree.put("ledger", document.ledger());
         tree.put(
                 "organizations",
                 document.organizations().stream().map(this::organization).toList());
+        tree.put("former", former());
+        tree.put("pending", versions.pending(epoch).stream().map(this::pending).toList());
         voices.since().ifPresent(time -> tree.put("heardSince", time.toString()));
         tree.put("sections", sections());
         Map<String, Object> seal = new LinkedHashMap<>();
@@ -46,13 +58,62 @@ final class ConsortiumTree {
         return tree;
     }
 
-    private Map<String, Object> organization(Organization organization) {
+    private static Map<String, Object> who(Organization organization) {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("id", organization.id().value());
         tree.put("name", organization.name());
         tree.put("roles", roles(organization.roles()));
+        return tree;
+    }
+
+    private Map<String, Object> organization(Organization organization) {
+        Map<String, Object> tree = who(organization);
+        Epoch keyed = epoch.all().stream()
+                .filter(each -> each.document()
+                        .organization(organization.id())
+                        .map(Organization::keys)
+                        .equals(Optional.of(organization.keys())))
+                .findFirst()
+                .orElseThrow();
+        tree.put("keysVersion", keyed.version());
+        versions.since(keyed).ifPresent(time -> tree.put("keysSince", time.toString()));
         voices.last(organization.id()).ifPresent(time -> tree.put("lastHeard", time.toString()));
         return tree;
+    }
+
+    private List<Object> former() {
+        List<Object> former = new ArrayList<>();
+        List<Epoch> all = epoch.all();
+        for (int i = 1; i < all.size(); i++) {
+            Epoch without = all.get(i);
+            for (Map<String, Object> tree : onlyIn(all.get(i - 1).document(), without.document())) {
+                tree.put("leftVersion", without.version());
+                versions.since(without).ifPresent(time -> tree.put("leftAt", time.toString()));
+                former.add(tree);
+            }
+        }
+        return former;
+    }
+
+    private Map<String, Object> pending(Ballot ballot) {
+        Amendment amendment = ballot.amendment();
+        Map<String, Object> tree = new LinkedHashMap<>();
+        tree.put("fingerprint", amendment.fingerprint().hex());
+        tree.put("version", amendment.version());
+        tree.put("joining", onlyIn(amendment.document(), document));
+        tree.put("leaving", onlyIn(document, amendment.document()));
+        tree.put("signed", ids(ballot.signed()));
+        tree.put("missing", ids(ballot.missing()));
+        tree.put("required", ids(ballot.required()));
+        tree.put("counts", ballot.counts());
+        return tree;
+    }
+
+    private static List<Map<String, Object>> onlyIn(ConsortiumDocument one, ConsortiumDocument other) {
+        return one.organizations().stream()
+                .filter(member -> other.organization(member.id()).isEmpty())
+                .map(ConsortiumTree::who)
+                .toList();
     }
 
     private List<Object> sections() {
@@ -66,7 +127,7 @@ final class ConsortiumTree {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("id", section.wire());
         tree.put("writers", roles(terms.writers()));
-        tree.put("readers", ids(document.readers(section, Parties.ALL)));
+        tree.put("readers", ids(epoch.readers(section, epoch.everybody())));
         tree.put("policy", terms.policy().text());
         Map<String, Object> named = new LinkedHashMap<>();
         document.organizations().stream()
@@ -79,7 +140,7 @@ final class ConsortiumTree {
 
     private List<String> named(Section section, OrganizationId author) {
         try {
-            return ids(document.resolve(section, Parties.ALL, author).organizations());
+            return ids(epoch.resolve(section, epoch.everybody(), author).organizations());
         } catch (UnsatisfiablePolicyException nobody) {
             return List.of();
         }

@@ -21,6 +21,7 @@ final class Dashboard {
             "report.js",
             "search.js",
             "members.js",
+            "amendments.js",
             "stream.js",
             "changes.js",
             "consortium.js",

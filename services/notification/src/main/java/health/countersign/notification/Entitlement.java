@@ -1,25 +1,37 @@
 package health.countersign.notification;
 
 import health.countersign.domain.ConsortiumDocument;
-import health.countersign.domain.Organization;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.platform.http.Problems;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Who hears of a change: a party of its card that reads the section, is named by its policy or is its author. Nobody
- * else, whatever they ask for.
+ * Who hears of a change: a member that is a party of its card and reads the section, is named by its policy or is its
+ * author; of a handover, all parties before and after. Nobody else, whatever they ask for. Lives on one context.
  */
 final class Entitlement {
-    private final Map<OrganizationId, Set<Section>> reads;
+    private final Supplier<Epoch> inForce;
+    private Epoch known;
+    private Map<OrganizationId, Set<Section>> reads = Map.of();
 
-    Entitlement(ConsortiumDocument document) {
-        this.reads = document.organizations().stream()
-                .map(Organization::id)
-                .collect(Collectors.toMap(id -> id, id -> sections(document, id)));
+    Entitlement(Supplier<Epoch> inForce) {
+        this.inForce = inForce;
+    }
+
+    /** Asked for every notification and subscriber, so worked out once for a version. */
+    private Map<OrganizationId, Set<Section>> reads() {
+        Epoch epoch = inForce.get();
+        if (!epoch.equals(known)) {
+            known = epoch;
+            reads = epoch.members().stream().collect(Collectors.toMap(id -> id, id -> sections(epoch.document(), id)));
+        }
+        return reads;
     }
 
     private static Set<Section> sections(ConsortiumDocument document, OrganizationId organization) {
@@ -28,10 +40,28 @@ final class Entitlement {
                 .collect(Collectors.toSet());
     }
 
+    boolean isMember(OrganizationId organization) {
+        return reads().containsKey(organization);
+    }
+
+    /** Ends a request with 403 if the organization is none, or no longer. */
+    void requireMember(OrganizationId organization) {
+        if (!isMember(organization)) {
+            throw Problems.forbidden("The token's organization is not a member of the consortium.")
+                    .exception();
+        }
+    }
+
     boolean sees(OrganizationId organization, ChangeFacts change) {
-        Set<Section> sections = reads.get(organization);
-        return sections != null
-                && change.parties().include(organization)
+        Set<Section> sections = reads().get(organization);
+        if (sections == null) {
+            return false;
+        }
+        boolean party = change.parties().include(organization);
+        if (change.handover().isPresent()) {
+            return party || change.handover().get().parties().contains(organization);
+        }
+        return party
                 && (organization.equals(change.subject().author())
                         || change.named().contains(organization)
                         || sections.contains(change.subject().section()));

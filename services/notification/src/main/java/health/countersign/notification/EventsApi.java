@@ -1,6 +1,5 @@
 package health.countersign.notification;
 
-import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.OrganizationId;
 import health.countersign.notification.ExpiredException.Gap;
 import health.countersign.notification.NotificationSettings.StreamSettings;
@@ -28,23 +27,15 @@ final class EventsApi {
 
     private final Vertx vertx;
     private final Streams streams;
-    private final ConsortiumDocument document;
     private final Handler<RoutingContext> bearer;
     private final Tickets tickets;
     private final StreamSettings limits;
     private final Set<EventsOutlet> outlets = new HashSet<>();
     private boolean stopping;
 
-    EventsApi(
-            Vertx vertx,
-            Streams streams,
-            ConsortiumDocument document,
-            Handler<RoutingContext> bearer,
-            Tickets tickets,
-            StreamSettings limits) {
+    EventsApi(Vertx vertx, Streams streams, Handler<RoutingContext> bearer, Tickets tickets, StreamSettings limits) {
         this.vertx = vertx;
         this.streams = streams;
-        this.document = document;
         this.bearer = bearer;
         this.tickets = tickets;
         this.limits = limits;
@@ -53,6 +44,10 @@ final class EventsApi {
     }
 
     private void look(EventsOutlet outlet) {
+        if (!streams.entitlement().isMember(outlet.subscriber())) {
+            outlet.end();
+            return;
+        }
         outlet.dropIfSlow(limits.slow().toNanos());
         outlet.settle();
     }
@@ -109,10 +104,7 @@ final class EventsApi {
         Reader reader = ticket.map(Ticket::reader)
                 .orElseGet(() -> new Reader(Bearer.caller(context, Scopes.READ), Purpose.of(context.request())));
         OrganizationId subscriber = reader.organization();
-        if (document.organization(subscriber).isEmpty()) {
-            throw Problems.forbidden("The token's organization is not a member of the consortium.")
-                    .exception();
-        }
+        streams.entitlement().requireMember(subscriber);
         String origin = context.request().getHeader("origin");
         if (!limits.allow(origin, String.valueOf(context.request().authority()))) {
             throw Problems.forbidden("Connections from this origin are not allowed.")

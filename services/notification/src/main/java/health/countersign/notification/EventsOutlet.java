@@ -1,5 +1,6 @@
 package health.countersign.notification;
 
+import health.countersign.domain.OrganizationId;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.Json;
 import java.util.List;
@@ -20,6 +21,10 @@ final class EventsOutlet implements Subscription.Outlet {
     EventsOutlet(HttpServerResponse response, EventIds ids) {
         this.response = response;
         this.ids = ids;
+    }
+
+    OrganizationId subscriber() {
+        return ids.subscriber();
     }
 
     void gives(Subscription of) {

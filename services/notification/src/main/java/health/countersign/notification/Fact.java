@@ -1,6 +1,7 @@
 package health.countersign.notification;
 
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event;
 import java.time.Instant;
 import java.util.List;
@@ -9,10 +10,16 @@ import java.util.List;
  * An event that was found genuine, with its place in the log.
  *
  * @param time when the broker appended it
+ * @param epoch the version that a proposal or a draft names; for other events the one in force
  * @param batched the changes of the batch if it is a draft, in the order of the batch; else empty
  */
-record Fact(Place place, Instant time, Event event, List<ChangeId> batched) {
+record Fact(Place place, Instant time, Event event, Epoch epoch, List<ChangeId> batched) {
     Fact {
         batched = List.copyOf(batched);
+    }
+
+    /** The same, told at another place. */
+    Fact at(Place other) {
+        return new Fact(other, time, event, epoch, batched);
     }
 }

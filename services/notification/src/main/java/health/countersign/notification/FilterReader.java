@@ -1,7 +1,7 @@
 package health.countersign.notification;
 
 import health.countersign.domain.CardId;
-import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
@@ -12,19 +12,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * Reads filters strictly and refuses one that nobody could satisfy: a type, section or organization that is not
- * there.
+ * Reads filters strictly and refuses one that nobody could satisfy: a type, section or organization that never
+ * was there.
  */
 final class FilterReader {
     private static final Set<String> NAMES = Set.of("types", "sections", "organizations", "cards", "own");
     private static final int MOST_VALUES = 1_000;
 
-    private final ConsortiumDocument document;
+    private final Supplier<Epoch> inForce;
 
-    FilterReader(ConsortiumDocument document) {
-        this.document = document;
+    FilterReader(Supplier<Epoch> inForce) {
+        this.inForce = inForce;
     }
 
     /**
@@ -52,7 +53,8 @@ final class FilterReader {
 
     private Section section(String name) {
         Section section = Section.of(name);
-        if (document.terms(section).isEmpty()) {
+        if (inForce.get().all().stream()
+                .allMatch(epoch -> epoch.document().terms(section).isEmpty())) {
             throw new IllegalArgumentException("the consortium does not use this section");
         }
         return section;
@@ -60,7 +62,7 @@ final class FilterReader {
 
     private OrganizationId organization(String name) {
         OrganizationId id = new OrganizationId(name);
-        if (document.organization(id).isEmpty()) {
+        if (inForce.get().everMember(id).isEmpty()) {
             throw new IllegalArgumentException("not a member of the consortium");
         }
         return id;

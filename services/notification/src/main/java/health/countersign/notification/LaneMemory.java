@@ -3,7 +3,6 @@ package health.countersign.notification;
 import health.countersign.domain.Answer;
 import health.countersign.domain.BoundedMap;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Digest;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ApprovalGiven;
@@ -15,7 +14,6 @@ import health.countersign.domain.Event.ProposalEndorsed;
 import health.countersign.domain.Event.ProposalExpired;
 import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.ResolvedPolicy;
 import health.countersign.domain.Seal;
 import health.countersign.platform.log.Topic;
 import java.time.Instant;
@@ -33,9 +31,7 @@ final class LaneMemory {
     /** So many may wait for a ledger that is away; of more than that the oldest are never told to their end. */
     private static final int MOST_OPEN = 50_000;
 
-    private final ConsortiumDocument document;
     private final Sentences sentences;
-    private final ResolvedPolicy sealPolicy;
     private final Function<ChangeId, Optional<ChangeFacts>> elsewhere;
     private final Map<ChangeId, LifeOfChange> open = BoundedMap.fifo(MOST_OPEN);
     /** Changes that ended, of which late answers may still tell, and those that began before we did. */
@@ -53,14 +49,8 @@ final class LaneMemory {
      * @param most how many changes are remembered that ended
      * @param elsewhere knows changes that began before this story does
      */
-    LaneMemory(
-            ConsortiumDocument document,
-            Sentences sentences,
-            int most,
-            Function<ChangeId, Optional<ChangeFacts>> elsewhere) {
-        this.document = document;
+    LaneMemory(Sentences sentences, int most, Function<ChangeId, Optional<ChangeFacts>> elsewhere) {
         this.sentences = sentences;
-        this.sealPolicy = document.resolvedSealPolicy();
         this.past = BoundedMap.fifo(most);
         this.elsewhere = elsewhere;
     }
@@ -142,7 +132,8 @@ final class LaneMemory {
         } else if (event instanceof ApprovalRefused refused) {
             return answered(fact, refused.refusal());
         } else if (event instanceof BatchDrafted drafted) {
-            batches.putIfAbsent(drafted.batch().message(), new DraftedBatch(drafted.batch(), fact.batched()));
+            batches.putIfAbsent(
+                    drafted.batch().message(), new DraftedBatch(drafted.batch(), fact.epoch(), fact.batched()));
         } else if (event instanceof BatchSealed sealed) {
             return sealed(fact, sealed.seal());
         } else if (event instanceof ProposalEndorsed endorsed) {
@@ -162,15 +153,13 @@ final class LaneMemory {
         if (known(change).isPresent()) {
             return List.of();
         }
-        ChangeFacts facts = ChangeFacts.of(event.proposal(), document);
+        ChangeFacts facts = ChangeFacts.of(event.proposal(), fact.epoch());
         LifeOfChange life = new LifeOfChange(facts, sentences, frontier, fact.time(), true);
         open.put(change, life);
         List<Notification> told = new ArrayList<>(List.of(life.submitted(fact, event.proposal())));
         List<Fact> answers = Optional.ofNullable(early.remove(change)).orElse(List.of());
         for (int i = 0; i < answers.size(); i++) {
-            Fact answer = answers.get(i);
-            Fact here = new Fact(fact.place().nth(i + 1), answer.time(), answer.event(), List.of());
-            told.addAll(tell(here, frontier));
+            told.addAll(tell(answers.get(i).at(fact.place().nth(i + 1)), frontier));
         }
         return told;
     }
@@ -189,12 +178,12 @@ final class LaneMemory {
             return List.of();
         }
         batch.sealing().add(seal.organization());
-        if (batch.changes().isEmpty() || !sealPolicy.satisfiedBy(batch.sealing())) {
+        if (batch.changes().isEmpty() || !batch.isSealed()) {
             return List.of();
         }
         List<Notification> told = new ArrayList<>();
         for (int i = 0; i < batch.changes().size(); i++) {
-            Fact nth = new Fact(fact.place().nth(i), fact.time(), fact.event(), List.of());
+            Fact nth = fact.at(fact.place().nth(i));
             told.addAll(of(batch.changes().get(i), life -> life.sealed(nth, batch.position(), batch.sealing())));
         }
         batch.told();

@@ -8,6 +8,7 @@ import health.countersign.domain.Event.ChangeCommitted;
 import health.countersign.domain.Event.ProposalEndorsed;
 import health.countersign.domain.Event.ProposalExpired;
 import health.countersign.domain.Event.ProposalRejected;
+import health.countersign.domain.Handover;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
@@ -91,9 +92,17 @@ final class LifeOfChange {
                         .filter(touch -> touch.base().isPresent())
                         .count());
         data.put("opens", opens(proposal));
+        facts.handover().ifPresent(next -> data.put("handover", handover(next)));
         data.put("deadline", proposal.header().deadline().toString());
         data.put("signature", proposal.signature().base64());
         return told(Step.SUBMITTED, fact, Optional.of(facts.subject().author()), data);
+    }
+
+    private static Map<String, Object> handover(Handover next) {
+        Map<String, Object> tree = new LinkedHashMap<>();
+        tree.put("parties", ids(next.parties()));
+        tree.put("history", next.history());
+        return tree;
     }
 
     private static String opens(Proposal proposal) {

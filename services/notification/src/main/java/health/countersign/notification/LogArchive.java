@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 final class LogArchive implements Feed.Archive {
     private final Vertx vertx;
     private final EventLog log;
-    private final Authenticity authenticity;
+    private final FactSource source;
     private final int lanes;
     private final BiFunction<Integer, Function<ChangeId, Optional<ChangeFacts>>, LaneMemory> memories;
     private final Function<Integer, LaneStory> live;
@@ -33,13 +33,13 @@ final class LogArchive implements Feed.Archive {
     LogArchive(
             Vertx vertx,
             EventLog log,
-            Authenticity authenticity,
+            FactSource source,
             int lanes,
             BiFunction<Integer, Function<ChangeId, Optional<ChangeFacts>>, LaneMemory> memories,
             Function<Integer, LaneStory> live) {
         this.vertx = vertx;
         this.log = log;
-        this.authenticity = authenticity;
+        this.source = source;
         this.lanes = lanes;
         this.memories = memories;
         this.live = live;
@@ -111,7 +111,7 @@ final class LogArchive implements Feed.Archive {
         List<LaneStory> stories = IntStream.range(0, lanes)
                 .mapToObj(lane -> story(lane, progress, offsets(lane, from::get)))
                 .toList();
-        LogStories reading = new LogStories(vertx, log, authenticity, stories, replay);
+        LogStories reading = new LogStories(vertx, log, source, stories, replay);
         return reading.read("notification-replay", from)
                 .onFailure(failure -> reading.close())
                 .map(reader -> {

@@ -51,7 +51,7 @@ final class LogStories implements LaneHandler {
 
     private final Vertx vertx;
     private final EventLog log;
-    private final Authenticity authenticity;
+    private final FactSource source;
     private final List<LaneStory> stories;
     private final Audience audience;
     private final Map<TopicLane, Promise<Void>> pending = new HashMap<>();
@@ -61,10 +61,10 @@ final class LogStories implements LaneHandler {
     /** What waited in a lane, and the ends of its topics at that time. */
     private record Suspect(LaneStory.Stuck stuck, Map<TopicLane, Long> ends) {}
 
-    LogStories(Vertx vertx, EventLog log, Authenticity authenticity, List<LaneStory> stories, Audience audience) {
+    LogStories(Vertx vertx, EventLog log, FactSource source, List<LaneStory> stories, Audience audience) {
         this.vertx = vertx;
         this.log = log;
-        this.authenticity = authenticity;
+        this.source = source;
         this.stories = List.copyOf(stories);
         this.audience = audience;
     }
@@ -76,7 +76,7 @@ final class LogStories implements LaneHandler {
 
     @Override
     public Future<Void> handle(LanePoll poll) {
-        return vertx.executeBlocking(() -> authenticity.facts(poll), false).compose(facts -> {
+        return source.facts(poll).compose(facts -> {
             if (closed) {
                 return Future.failedFuture("closed");
             }

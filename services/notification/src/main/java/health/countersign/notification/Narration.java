@@ -28,7 +28,8 @@ final class Narration {
     private final Vertx vertx;
     private final EventLog log;
     private final Agreed agreed;
-    private final Authenticity authenticity;
+    private final AmendmentReader amendments;
+    private final FactSource source;
     private final int size;
     private final Voices voices = new Voices();
     private Bookmark bookmark;
@@ -41,18 +42,21 @@ final class Narration {
     private long noted;
 
     /** @param size how many notifications the window holds */
-    Narration(Vertx vertx, EventLog log, Agreed agreed, SignatureVerifier verifier, int size) {
+    Narration(Vertx vertx, EventLog log, Agreed agreed, Versions versions, SignatureVerifier verifier, int size) {
         this.vertx = vertx;
         this.log = log;
         this.agreed = agreed;
-        this.authenticity = new Authenticity(agreed.consortium(), verifier);
+        this.amendments = new AmendmentReader(vertx, log, versions);
+        this.source = new FactSource(vertx, new Authenticity(agreed.consortium(), versions, verifier), amendments);
         this.size = size;
     }
 
     /** Succeeds when what stood in the log is told. */
     Future<Void> start(Bookmark from) {
         bookmark = from;
-        return log.bounds(LogArchive.all(document().lanes()))
+        return amendments
+                .start()
+                .compose(v -> log.bounds(LogArchive.all(document().lanes())))
                 .compose(bounds -> bookmark.read()
                         .compose(marked -> marked.map(had -> LogArchive.mend(log, had))
                                 .orElseGet(Future::succeededFuture)
@@ -74,7 +78,7 @@ final class Narration {
         List<LaneStory> told = IntStream.range(0, lanes)
                 .mapToObj(lane -> story(lane, LogArchive.offsets(lane, from::get), begin, begin != start))
                 .toList();
-        stories = new LogStories(vertx, log, authenticity, told, new LiveStories(window, voices, begin));
+        stories = new LogStories(vertx, log, source, told, new LiveStories(window, voices, begin));
         return stories.read("notification", from)
                 .compose(opened -> {
                     reader = opened;
@@ -115,7 +119,7 @@ final class Narration {
     }
 
     private LaneMemory memory(Function<ChangeId, Optional<ChangeFacts>> elsewhere) {
-        return new LaneMemory(document(), agreed.sentences(), size / document().lanes(), elsewhere);
+        return new LaneMemory(agreed.sentences(), size / document().lanes(), elsewhere);
     }
 
     Window window() {
@@ -128,7 +132,7 @@ final class Narration {
 
     Feed.Archive archive() {
         return new LogArchive(
-                vertx, log, authenticity, document().lanes(), (lane, elsewhere) -> memory(elsewhere), stories::lane);
+                vertx, log, source, document().lanes(), (lane, elsewhere) -> memory(elsewhere), stories::lane);
     }
 
     /** How many facts concerned nothing that the log shows. */
@@ -151,6 +155,7 @@ final class Narration {
             stories.close();
         }
         Future<Void> closed = reader == null ? Future.succeededFuture() : reader.close();
-        return closed.eventually(() -> noting.isPresent() ? note() : Future.succeededFuture());
+        return closed.eventually(amendments::stop)
+                .eventually(() -> noting.isPresent() ? note() : Future.succeededFuture());
     }
 }

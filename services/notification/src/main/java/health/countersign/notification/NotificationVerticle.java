@@ -26,6 +26,7 @@ public final class NotificationVerticle extends VerticleBase {
     private final Platform platform;
     private final SignatureVerifier verifier = Ed25519.preferred();
     private EventLog log;
+    private Versions versions;
     private Narration narration;
     private StreamApi sockets;
     private EventsApi events;
@@ -53,7 +54,8 @@ public final class NotificationVerticle extends VerticleBase {
     private Future<CursorCodec> read(Agreed agreed) {
         int lanes = agreed.consortium().document().lanes();
         log = platform.log(vertx, settings.kafka());
-        narration = new Narration(vertx, log, agreed, verifier, settings.window());
+        versions = new Versions(agreed.consortium(), verifier);
+        narration = new Narration(vertx, log, agreed, versions, verifier, settings.window());
         platform.health()
                 .disk(vertx, settings.reads().toAbsolutePath().getParent())
                 .ready("reader", "The event log is not being read.", narration::check)
@@ -68,6 +70,7 @@ public final class NotificationVerticle extends VerticleBase {
                 });
     }
 
+    /** By the consortium as it was founded, so that no amendment ends a cursor. */
     private CursorCodec cursors(Agreed agreed, String topics) {
         ConsortiumDocument document = agreed.consortium().document();
         return new CursorCodec(
@@ -80,24 +83,24 @@ public final class NotificationVerticle extends VerticleBase {
 
     private Future<HttpServer> serve(Agreed agreed, Authenticator authenticator, CursorCodec cursors) {
         platform.health().observe("issuers", authenticator::available);
-        ConsortiumDocument document = agreed.consortium().document();
+        Entitlement entitlement = new Entitlement(versions::inForce);
         ReadsFile reads = new ReadsFile(settings.reads());
         StreamRecorder recorder = new StreamRecorder(vertx, reads, platform.clock());
         recorder.begin().onSuccess(platform::recordBegins);
         Streams streams = new Streams(
                 narration.window(),
                 narration.archive(),
-                new Entitlement(document),
-                new CloudEvent(document.version()),
+                entitlement,
+                new CloudEvent(agreed.consortium().document().version()),
                 cursors,
-                new FilterReader(document),
+                new FilterReader(versions::inForce),
                 recorder,
                 new Told(narration.window(), platform.clock(), settings.window()));
         Tickets tickets =
                 new Tickets(platform.clock(), secret(), settings.stream().session());
         Bearer bearer = new Bearer(authenticator);
-        sockets = new StreamApi(vertx, streams, document, authenticator, tickets, settings.stream());
-        events = new EventsApi(vertx, streams, document, bearer, tickets, settings.stream());
+        sockets = new StreamApi(vertx, streams, authenticator, tickets, settings.stream());
+        events = new EventsApi(vertx, streams, bearer, tickets, settings.stream());
         gauges(Map.of("websocket", sockets::connections, "sse", events::connections));
 
         Router router = HttpApi.router(vertx, settings.http(), Map.of(), platform.health()::away);
@@ -105,10 +108,10 @@ public final class NotificationVerticle extends VerticleBase {
                         sockets,
                         events,
                         bearer,
-                        new TicketApi(tickets),
-                        new ConsortiumApi(agreed, narration.voices()),
-                        new ReadsApi(vertx, document, reads, recorder),
-                        new TraceApi(document, streams))
+                        new TicketApi(tickets, entitlement),
+                        new ConsortiumApi(versions, entitlement, agreed.sentences(), narration.voices()),
+                        new ReadsApi(vertx, entitlement, reads, recorder),
+                        new TraceApi(streams))
                 .mount(router);
         NotificationApi.mountPage(router);
         Dashboard.on(router, PageSignIn.of(SmartConfiguration.of(settings.auth())), settings.services());

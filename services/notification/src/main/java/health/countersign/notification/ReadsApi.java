@@ -1,7 +1,6 @@
 package health.countersign.notification;
 
 import health.countersign.domain.CardId;
-import health.countersign.domain.ConsortiumDocument;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.Problems;
@@ -14,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** {@code GET /v1/reads?card=}: who of the caller's organization heard of a card here. */
-record ReadsApi(Vertx vertx, ConsortiumDocument document, ReadsFile file, StreamRecorder recorder)
+record ReadsApi(Vertx vertx, Entitlement entitlement, ReadsFile file, StreamRecorder recorder)
         implements Handler<RoutingContext> {
     private static final String SCOPE = "cards:read";
     private static final int PAGE = 1_000;
@@ -22,10 +21,7 @@ record ReadsApi(Vertx vertx, ConsortiumDocument document, ReadsFile file, Stream
     @Override
     public void handle(RoutingContext context) {
         Caller caller = Bearer.caller(context, SCOPE);
-        if (document.organization(caller.organization()).isEmpty()) {
-            throw Problems.forbidden("The token's organization is not a member of the consortium.")
-                    .exception();
-        }
+        entitlement.requireMember(caller.organization());
         CardId card = card(context);
         long after = after(context);
         Reader reader = new Reader(caller, Purpose.of(context.request()));

@@ -1,6 +1,5 @@
 package health.countersign.notification;
 
-import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.OrganizationId;
 import health.countersign.notification.NotificationSettings.StreamSettings;
 import health.countersign.platform.auth.Authenticator;
@@ -25,23 +24,15 @@ final class StreamApi {
 
     private final Vertx vertx;
     private final Streams streams;
-    private final ConsortiumDocument document;
     private final Authenticator authenticator;
     private final Tickets tickets;
     private final StreamSettings limits;
     private final Set<StreamSocket> sockets = new HashSet<>();
     private boolean stopping;
 
-    StreamApi(
-            Vertx vertx,
-            Streams streams,
-            ConsortiumDocument document,
-            Authenticator authenticator,
-            Tickets tickets,
-            StreamSettings limits) {
+    StreamApi(Vertx vertx, Streams streams, Authenticator authenticator, Tickets tickets, StreamSettings limits) {
         this.vertx = vertx;
         this.streams = streams;
-        this.document = document;
         this.authenticator = authenticator;
         this.tickets = tickets;
         this.limits = limits;
@@ -50,6 +41,9 @@ final class StreamApi {
     }
 
     private void look() {
+        copy().stream()
+                .filter(socket -> !streams.entitlement().isMember(socket.subscriber()))
+                .forEach(socket -> socket.close(CloseCode.WITHDRAWN, "the organization has left the consortium"));
         copy().forEach(socket -> socket.dropIfSlow(limits.slow().toNanos()));
         sockets.removeIf(socket -> !socket.isOpen());
     }
@@ -112,7 +106,7 @@ final class StreamApi {
 
     private void accept(ServerWebSocket socket, Reader reader, MultiMap query) {
         OrganizationId subscriber = reader.organization();
-        if (document.organization(subscriber).isEmpty()) {
+        if (!streams.entitlement().isMember(subscriber)) {
             socket.close(CloseCode.WITHDRAWN.number(), "the organization is not a member of the consortium");
             return;
         }

@@ -142,6 +142,10 @@ final class StreamSocket {
         outlet.ack(streams.cursors().decode(subscriber, text).sequence());
     }
 
+    OrganizationId subscriber() {
+        return subscriber;
+    }
+
     boolean isOpen() {
         return !closing && !socket.isClosed();
     }

@@ -7,10 +7,12 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 
 /** {@code POST /v1/tickets}: exchanges a bearer token for a ticket that opens one stream. */
-record TicketApi(Tickets tickets) implements Handler<RoutingContext> {
+record TicketApi(Tickets tickets, Entitlement entitlement) implements Handler<RoutingContext> {
     @Override
     public void handle(RoutingContext context) {
-        String ticket = tickets.issue(new Reader(Bearer.caller(context, Scopes.READ), Purpose.of(context.request())));
+        Reader reader = new Reader(Bearer.caller(context, Scopes.READ), Purpose.of(context.request()));
+        entitlement.requireMember(reader.organization());
+        String ticket = tickets.issue(reader);
         context.response()
                 .setStatusCode(201)
                 .putHeader("content-type", "application/json")

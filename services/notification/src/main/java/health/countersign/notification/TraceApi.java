@@ -1,11 +1,9 @@
 package health.countersign.notification;
 
 import health.countersign.domain.CardId;
-import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Bearer;
-import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -24,14 +22,11 @@ import java.util.stream.Stream;
  * {@code GET /v1/trace/{anything}}: the steps of a change or of all changes of a transaction, each with who was told.
  * Only the latest notifications are looked at, which are in memory.
  */
-record TraceApi(ConsortiumDocument document, Streams streams) implements Handler<RoutingContext> {
+record TraceApi(Streams streams) implements Handler<RoutingContext> {
     @Override
     public void handle(RoutingContext context) {
         Caller caller = Bearer.caller(context, Scopes.READ);
-        if (document.organization(caller.organization()).isEmpty()) {
-            throw Problems.forbidden("The token's organization is not a member of the consortium.")
-                    .exception();
-        }
+        streams.entitlement().requireMember(caller.organization());
         String id = context.pathParam("anything").strip();
         List<Notification> found = find(caller.organization(), id);
         record(new Reader(caller, Purpose.of(context.request())), found)

@@ -199,7 +199,8 @@ paths:
       summary: Read the consortium's members and policies
       description: |
         Returns the members of the consortium, who may read, write and approve each section, and a sentence for each
-        code that notifications can have.
+        code that notifications can have. All that is of the version in force. It also says who has left, and which
+        amendments wait for whose signature.
       security: [{token: []}]
       responses:
         "200":

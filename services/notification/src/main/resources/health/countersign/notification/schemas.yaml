@@ -85,6 +85,15 @@ Submitted:
       description: Whether it is the first change of the `card` or of its `section`.
       type: string
       enum: [card, section, nothing]
+    handover:
+      description: Only if the change gives the card other parties.
+      type: object
+      required: [parties, history]
+      properties:
+        parties:
+          description: The parties of the card once the change is committed.
+          $ref: "#/components/schemas/Organizations"
+        history: {type: boolean, description: Whether they may read what was written before.}
     deadline: {type: string, format: date-time, description: Until when organizations can approve it.}
     signature: {type: string, description: "The author's signature, in base64url."}
 Approved:
@@ -142,12 +151,12 @@ Rejected:
   type: object
   required: [code, evidence]
   properties:
-    code: {type: string, description: "`refused`, `stale`, `requirement-rejected` or `unsealable`."}
+    code: {type: string, description: "`refused`, `stale`, `requirement-rejected`, `unsealable` or `consortium-changed`."}
     sentence: {type: string, description: What the code means.}
     evidence:
       description: |
         The facts behind the code: the organizations that refused, the change that was committed first, the change that
-        was required, or the broken condition.
+        was required, the broken condition, or the version of the consortium that outdates the change.
       type: object
       additionalProperties: true
 Expired:
@@ -228,29 +237,55 @@ ReadList:
           hash: {type: string, description: "SHA-256 of this row and the hash before it, so that later changes show."}
 Consortium:
   type: object
-  required: [consortium, version, caller, lanes, ledger, organizations, sections, seal, codes]
+  required: [consortium, version, caller, lanes, lanesEntered, ledger, organizations, former, pending, sections, seal, codes]
   properties:
     consortium: {type: string, description: The id of the consortium.}
-    version: {type: integer, description: The version of the document that its members signed.}
+    version: {type: integer, description: The version of the consortium that is in force.}
+    versionSince: {type: string, format: date-time, description: When a member first reported it; missing for version 1.}
     caller:
       description: The organization of your token.
       $ref: "#/components/schemas/OrganizationId"
     lanes: {type: integer, description: How many chains of transactions there are on the ledger.}
+    lanesEntered:
+      description: The lanes, from 0, that have entered this version. The others follow.
+      type: array
+      items: {type: integer}
     ledger: {type: string, description: The name of the ledger.}
     organizations:
       type: array
       items:
         type: object
-        required: [id, name, roles]
+        required: [id, name, roles, keysVersion]
         properties:
           id: {$ref: "#/components/schemas/OrganizationId"}
           name: {type: string, description: The name for people.}
           roles: {type: array, items: {type: string}, description: "What it does, such as `medical`."}
+          keysVersion: {type: integer, description: The version that brought the keys that it has now.}
+          keysSince:
+            description: When a member first reported that version; missing for the keys of the founding.
+            type: string
+            format: date-time
           lastHeard:
             description: |
               When it last submitted, answered or sealed something; missing if it has said nothing since `heardSince`.
             type: string
             format: date-time
+    former:
+      description: The organizations that have left.
+      type: array
+      items:
+        type: object
+        required: [id, name, roles, leftVersion]
+        properties:
+          id: {$ref: "#/components/schemas/OrganizationId"}
+          name: {type: string, description: The name for people.}
+          roles: {type: array, items: {type: string}, description: What it did.}
+          leftVersion: {type: integer, description: The first version without it.}
+          leftAt: {type: string, format: date-time, description: When a member first reported that version.}
+    pending:
+      description: The amendments that a member has signed and that could follow this version.
+      type: array
+      items: {$ref: "#/components/schemas/PendingAmendment"}
     heardSince: {type: string, format: date-time, description: The time of the oldest record that this service has read.}
     sections:
       type: array
@@ -279,3 +314,31 @@ Consortium:
       description: The sentence of each code.
       type: object
       additionalProperties: {type: string}
+PendingAmendment:
+  type: object
+  required: [fingerprint, version, joining, leaving, signed, missing, required, counts]
+  properties:
+    fingerprint: {type: string, description: What people compare before they sign.}
+    version: {type: integer, description: The version that it brings.}
+    joining: {$ref: "#/components/schemas/NamedOrganizations"}
+    leaving: {$ref: "#/components/schemas/NamedOrganizations"}
+    signed:
+      description: The organizations that have signed.
+      $ref: "#/components/schemas/Organizations"
+    missing:
+      description: Those that may sign and have not.
+      $ref: "#/components/schemas/Organizations"
+    required:
+      description: Those of the missing without whom it cannot count.
+      $ref: "#/components/schemas/Organizations"
+    counts: {type: boolean, description: "Whether it has enough signatures, and only waits for the ledger."}
+NamedOrganizations:
+  description: Organizations with their names.
+  type: array
+  items:
+    type: object
+    required: [id, name, roles]
+    properties:
+      id: {$ref: "#/components/schemas/OrganizationId"}
+      name: {type: string, description: The name for people.}
+      roles: {type: array, items: {type: string}, description: "What it does, such as `medical`."}

@@ -20,13 +20,13 @@ class ApiDocumentTest {
         Router router = Router.router(vertx);
         StreamSettings limits = Settings.of(StreamSettings.class, Map.of());
         new NotificationApi(
-                        new StreamApi(vertx, null, null, null, null, limits),
-                        new EventsApi(vertx, null, null, null, null, limits),
+                        new StreamApi(vertx, null, null, null, limits),
+                        new EventsApi(vertx, null, null, null, limits),
                         RoutingContext::next,
-                        new TicketApi(null),
-                        new ConsortiumApi(null, null),
+                        new TicketApi(null, null),
+                        new ConsortiumApi(null, null, null, null),
                         new ReadsApi(null, null, null, null),
-                        new TraceApi(null, null))
+                        new TraceApi(null))
                 .mount(router);
 
         assertThat(ApiRoutes.documented(NotificationApi.document())).isEqualTo(ApiRoutes.mounted(router));

@@ -1,9 +1,15 @@
 package health.countersign.notification;
 
+import health.countersign.domain.Amendment;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.Digest;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.EpochWitness;
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.EpochEntered;
+import health.countersign.domain.Form;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyText;
@@ -16,6 +22,7 @@ import health.countersign.ledger.LaneTransactions;
 import health.countersign.ledger.SigningKey;
 import health.countersign.ledger.Transaction;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +31,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Two hospitals, a clinic, a billing office and an insurer, with keys made from their names. */
 final class Cast {
@@ -34,6 +42,7 @@ final class Cast {
     static final OrganizationId NORTHSTAR = new OrganizationId("northstar");
     static final int LANES = 4;
 
+    private static final List<String> USES = List.of("approval", "seal", "recovery", "wrapping");
     private static final String CLINICAL = "all(any(role:medical), any(role:billing, role:insurance))";
     private static final Map<OrganizationId, List<String>> MEMBERS = new TreeMap<>(Map.of(
             RIVERSIDE, List.of("Riverside Hospital", "medical"),
@@ -46,13 +55,13 @@ final class Cast {
     private final Map<String, SigningKey> keys;
     private final Consortium consortium;
     private final LaneTransactions transactions;
+    private final Epoch epoch;
 
     Cast() {
         keys = MEMBERS.keySet().stream()
-                .flatMap(id -> List.of("approval", "seal", "recovery", "wrapping").stream()
-                        .map(use -> id + "/" + use))
+                .flatMap(id -> USES.stream().map(use -> id + "/" + use))
                 .collect(Collectors.toMap(Function.identity(), this::newKey));
-        ConsortiumDocument document = document();
+        ConsortiumDocument document = newDocument();
         transactions = new LaneTransactions(document);
         List<String> lanes = IntStream.range(0, LANES).mapToObj(this::genesis).toList();
         consortium = new Consortium(
@@ -61,6 +70,67 @@ final class Cast {
                 lanes,
                 Optional.empty(),
                 signed(Consortium.annexBytes(document, lanes, Optional.empty())));
+        epoch = Epoch.first(consortium);
+    }
+
+    private Cast(Cast before, Map<String, SigningKey> keys, Amendment amendment) {
+        this.keys = keys;
+        this.consortium = before.consortium;
+        this.epoch = before.epoch.next(amendment);
+        this.transactions = new LaneTransactions(amendment.document());
+    }
+
+    /**
+     * The cast after an amendment that everybody has signed who stays or comes.
+     *
+     * @param renewed get new keys; who is no member joins as a hospital
+     */
+    Cast amended(Set<OrganizationId> renewed, Set<OrganizationId> leaving, String sealPolicy) {
+        Map<String, SigningKey> next = new HashMap<>(keys);
+        Map<OrganizationId, Organization> members = new TreeMap<>();
+        document().organizations().forEach(member -> members.put(member.id(), member));
+        members.keySet().removeAll(leaving);
+        for (OrganizationId id : renewed) {
+            USES.forEach(use -> next.put(id + "/" + use, newKey(id + "/" + use + "/" + epoch.version())));
+            List<String> who = MEMBERS.getOrDefault(id, List.of("Hospital " + id, "medical"));
+            members.put(id, organization(id, who, next));
+        }
+        ConsortiumDocument document = new ConsortiumDocument(
+                new ConsortiumVersion(document().version().id(), epoch.version() + 1),
+                Optional.of(document().hash()),
+                LANES,
+                List.copyOf(members.values()),
+                document().sections(),
+                PolicyText.parse(sealPolicy),
+                document().ledger());
+        Amendment amendment = new Amendment(document, Optional.empty(), Form.known(), List.of(), List.of());
+        List<Consortium.MemberSignature> signatures = members.keySet().stream()
+                .flatMap(id -> Stream.of(keys, next)
+                        .flatMap(some -> Stream.ofNullable(some.get(id + "/recovery")))
+                        .map(key -> new Consortium.MemberSignature(id, key.sign(amendment.signedBytes()))))
+                .toList();
+        return new Cast(this, next, amendment.signedBy(signatures));
+    }
+
+    /** After the first amendment, which changes nothing. */
+    Cast amended() {
+        return amended(Set.of(), Set.of(), document().sealPolicy().text());
+    }
+
+    Epoch epoch() {
+        return epoch;
+    }
+
+    Amendment amendment() {
+        return epoch.amendment().orElseThrow();
+    }
+
+    /** A member's word that a lane has entered this version. */
+    Event entered(int lane) {
+        Digest fingerprint = amendment().fingerprint();
+        byte[] bytes = EpochWitness.signedBytes(lane, fingerprint, ST_MARY);
+        return new EpochEntered(new EpochWitness(
+                lane, fingerprint, ST_MARY, key(ST_MARY, "approval").sign(bytes)));
     }
 
     private SigningKey newKey(String label) {
@@ -90,7 +160,7 @@ final class Cast {
     }
 
     ConsortiumDocument document() {
-        return consortium == null ? newDocument() : consortium.document();
+        return epoch.document();
     }
 
     LaneTransactions transactions() {
@@ -112,7 +182,9 @@ final class Cast {
                 new ConsortiumVersion("lake-county", 1),
                 Optional.empty(),
                 LANES,
-                MEMBERS.keySet().stream().map(this::organization).toList(),
+                MEMBERS.keySet().stream()
+                        .map(id -> organization(id, MEMBERS.get(id), keys))
+                        .toList(),
                 Map.of(
                         Section.IDENTITY, terms(medical, all, CLINICAL),
                         Section.MEDICAL, terms(medical, medical, CLINICAL),
@@ -131,15 +203,15 @@ final class Cast {
         return List.of(names).stream().map(Role::new).collect(Collectors.toSet());
     }
 
-    private Organization organization(OrganizationId id) {
+    private static Organization organization(OrganizationId id, List<String> who, Map<String, SigningKey> keys) {
         return new Organization(
                 id,
-                MEMBERS.get(id).get(0),
-                roles(MEMBERS.get(id).get(1)),
+                who.get(0),
+                roles(who.get(1)),
                 new Organization.Keys(
-                        key(id, "approval").publicKey(),
-                        key(id, "seal").publicKey(),
-                        key(id, "recovery").publicKey(),
-                        key(id, "wrapping").publicKey()));
+                        keys.get(id + "/approval").publicKey(),
+                        keys.get(id + "/seal").publicKey(),
+                        keys.get(id + "/recovery").publicKey(),
+                        keys.get(id + "/wrapping").publicKey()));
     }
 }

@@ -6,8 +6,11 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
+import health.countersign.domain.Amendment;
 import health.countersign.domain.CardId;
+import health.countersign.domain.Event;
 import health.countersign.domain.Finding;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.platform.http.Chromium;
@@ -16,6 +19,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -128,6 +132,31 @@ class DashboardIT {
 
         eventually(page.locator(".members li")).hasCount(5, counted());
         eventually(page.locator(".members li[data-silent=false]").first()).containsText("heard at", contained());
+        Assertions.assertThat(chromium.complaints()).isEmpty();
+        page.close();
+    }
+
+    @Test
+    void theVersionInForceAndWhoHasSignedTheNextAreShown() {
+        Page page = open("#token=" + stage.token(Cast.RIVERSIDE));
+        eventually(page.locator("#consortium")).containsText("version 1", contained());
+        Cast second = stage.cast().amended();
+        Amendment next = second.amended(
+                        Set.of(new OrganizationId("hilltop")), Set.of(Cast.LAKESIDE), "2 of (role:medical)")
+                .amendment();
+        stage.enter(second, 0, 1, 3);
+        stage.append(
+                Topic.CONSORTIUM,
+                0,
+                new Event.AmendmentSigned(next.signedBy(next.signatures().subList(1, 2))));
+        page.locator("#members").click();
+
+        eventually(page.locator(".amendments li")).hasCount(2, counted());
+        eventually(page.locator("#consortium")).containsText("version 2", contained());
+        eventually(page.locator(".amendments li").first())
+                .containsText("3 of 4 lanes have entered it; not yet: 2", contained());
+        eventually(page.locator(".amendments li").last())
+                .containsText("must still sign: Hospital hilltop", contained());
         Assertions.assertThat(chromium.complaints()).isEmpty();
         page.close();
     }

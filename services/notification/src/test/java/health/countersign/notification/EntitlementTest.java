@@ -7,6 +7,7 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +24,7 @@ class EntitlementTest {
             Section.INSURANCE, Cast.NORTHSTAR,
             Section.CONSENT, Cast.RIVERSIDE);
 
-    private final Entitlement entitlement = new Entitlement(CAST.document());
+    private final Entitlement entitlement = new Entitlement(CAST::epoch);
 
     @ParameterizedTest
     @EnumSource(Section.class)
@@ -50,7 +51,8 @@ class EntitlementTest {
     @Test
     void aPartyThatNeitherReadsNorIsNamedHearsNothing() {
         ChangeFacts medical = change(Section.MEDICAL, Parties.ALL);
-        ChangeFacts unnamed = new ChangeFacts(medical.subject(), medical.parties(), List.of(Cast.ST_MARY));
+        ChangeFacts unnamed =
+                new ChangeFacts(medical.subject(), medical.parties(), List.of(Cast.ST_MARY), Optional.empty());
 
         assertThat(ALL.stream().filter(organization -> entitlement.sees(organization, unnamed)))
                 .containsExactlyInAnyOrderElementsOf(Set.of(Cast.RIVERSIDE, Cast.ST_MARY, Cast.LAKESIDE));
@@ -66,6 +68,6 @@ class EntitlementTest {
 
     private static ChangeFacts change(Section section, Parties parties) {
         Play play = new Play(CAST, 3);
-        return ChangeFacts.of(play.propose(play.card(), section, AUTHORS.get(section), parties), CAST.document());
+        return ChangeFacts.of(play.propose(play.card(), section, AUTHORS.get(section), parties), CAST.epoch());
     }
 }

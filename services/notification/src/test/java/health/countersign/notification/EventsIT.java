@@ -90,7 +90,7 @@ class EventsIT {
             heard.put(organization, listen("/v1/events?types=submitted", organization, ""));
             await().until(() -> heard.get(organization).stream().anyMatch(line -> line.startsWith("id:")));
         }
-        Entitlement entitlement = new Entitlement(stage.cast().document());
+        Entitlement entitlement = new Entitlement(stage.cast()::epoch);
         for (Section section : Section.values()) {
             for (OrganizationId outsider : ALL) {
                 submit(section, outsider);
@@ -102,7 +102,7 @@ class EventsIT {
         for (OrganizationId organization : ALL) {
             List<String> expected = submitted.stream()
                     .filter(proposal -> entitlement.sees(
-                            organization, ChangeFacts.of(proposal, stage.cast().document())))
+                            organization, ChangeFacts.of(proposal, stage.cast().epoch())))
                     .map(proposal -> proposal.id().hex())
                     .toList();
             await().until(() -> changes(heard.get(organization)).size() >= expected.size());

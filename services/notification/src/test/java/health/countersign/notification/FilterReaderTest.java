@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class FilterReaderTest {
     private static final Cast CAST = new Cast();
     private static final Play PLAY = new Play(CAST, 9);
-    private final FilterReader reader = new FilterReader(CAST.document());
+    private final FilterReader reader = new FilterReader(CAST::epoch);
 
     @Test
     void everyPartOfAFilterNarrowsIt() {
@@ -65,7 +65,7 @@ class FilterReaderTest {
     private static Notification submitted(Proposal proposal) {
         return new Notification(
                 Step.SUBMITTED,
-                ChangeFacts.of(proposal, CAST.document()),
+                ChangeFacts.of(proposal, CAST.epoch()),
                 Optional.of(proposal.header().author()),
                 "",
                 new Place(Flow.TOPICS.get(0), 0, 0, 0),

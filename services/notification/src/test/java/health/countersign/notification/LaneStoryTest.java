@@ -29,10 +29,10 @@ class LaneStoryTest {
     void anyInterleavingOfTheTopicsTellsTheSameStoryOfEachChange(long seed) {
         Script script = Script.of(CAST, seed, 25);
 
-        Map<ChangeId, Set<String>> straight = stories(Telling.of(CAST, script, 0));
+        Map<ChangeId, Set<String>> straight = stories(Telling.of(script, 0));
 
         for (int order = 1; order <= 20; order++) {
-            Telling telling = Telling.of(CAST, script, order);
+            Telling telling = Telling.of(script, order);
             assertThat(stories(telling)).isEqualTo(straight);
             byChange(telling).values().forEach(LaneStoryTest::isInOrder);
             assertThat(telling.told().stream().map(Notification::id)).doesNotHaveDuplicates();
@@ -156,16 +156,16 @@ class LaneStoryTest {
     }
 
     private static LaneStory story(int past) {
-        LaneMemory memory = new LaneMemory(CAST.document(), new Sentences(Map.of()), past, change -> Optional.empty());
+        LaneMemory memory = new LaneMemory(new Sentences(Map.of()), past, change -> Optional.empty());
         return new LaneStory(0, memory, new long[Flow.TOPICS.size()], place -> false);
     }
 
     private static Fact at(long second, Fact fact) {
-        return new Fact(fact.place(), Instant.ofEpochSecond(second), fact.event(), fact.batched());
+        return new Fact(fact.place(), Instant.ofEpochSecond(second), fact.event(), fact.epoch(), fact.batched());
     }
 
     private static Fact fact(Topic topic, long offset, Event event) {
-        return new Fact(new Place(topic, 0, offset, 0), Instant.EPOCH, event, List.of());
+        return new Fact(new Place(topic, 0, offset, 0), Instant.EPOCH, event, CAST.epoch(), List.of());
     }
 
     private static Map<ChangeId, List<Notification>> byChange(Telling telling) {

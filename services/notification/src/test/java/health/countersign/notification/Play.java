@@ -1,5 +1,6 @@
 package health.countersign.notification;
 
+import health.countersign.domain.Amendment;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
 import health.countersign.domain.Basis;
@@ -9,6 +10,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ContentReference;
 import health.countersign.domain.Digest;
 import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ApprovalGiven;
 import health.countersign.domain.Event.ApprovalRefused;
@@ -19,6 +21,7 @@ import health.countersign.domain.Event.ProposalEndorsed;
 import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Finding;
+import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.KeyId;
 import health.countersign.domain.LedgerPosition;
@@ -60,6 +63,10 @@ final class Play {
         return random;
     }
 
+    Epoch epoch() {
+        return cast.epoch();
+    }
+
     CardId card() {
         return new CardId(new UUID(random.nextLong(), random.nextLong()).toString());
     }
@@ -74,6 +81,11 @@ final class Play {
     }
 
     Proposal propose(CardId card, Section section, OrganizationId author, Parties parties) {
+        return propose(card, section, author, parties, Optional.empty());
+    }
+
+    Proposal propose(
+            CardId card, Section section, OrganizationId author, Parties parties, Optional<Handover> handover) {
         byte[] nonce = new byte[16];
         random.nextBytes(nonce);
         Header header = new Header(
@@ -88,7 +100,8 @@ final class Play {
                 new ContentReference(Digest.of(nonce), KeyId.of(Arrays.copyOf(nonce, 32))),
                 cast.document().terms(section).orElseThrow().policy().text(),
                 DEADLINE,
-                Nonce.of(nonce));
+                Nonce.of(nonce),
+                handover);
         return new Proposal(header, cast.key(author, "approval").sign(Proposal.signedBytes(header)));
     }
 
@@ -99,7 +112,8 @@ final class Play {
     Approval approval(Proposal proposal, OrganizationId organization, Finding... remarked) {
         List<Finding> remarks = List.of(remarked);
         Basis basis = cast.document().reads(organization, proposal.header().section()) ? Basis.CONTENT : Basis.HEADER;
-        byte[] bytes = Approval.signedBytes(cast.document().version(), proposal.id(), organization, basis, remarks);
+        byte[] bytes =
+                Approval.signedBytes(proposal.header().consortium(), proposal.id(), organization, basis, remarks);
         return new Approval(
                 proposal.id(),
                 organization,
@@ -143,6 +157,22 @@ final class Play {
                 .toList();
         String parent = Digest.of(new byte[] {(byte) lane, (byte) seq[lane]}).hex();
         Batch batch = new Batch(cast.document().version(), lane, ++seq[lane], parent, 1, changes, List.of());
+        return cast.transactions().draft(cast.consortium().lanes().get(lane), batch);
+    }
+
+    /** The draft with which a lane leaves this cast's version. */
+    Draft epochDraft(int lane, Amendment amendment) {
+        String parent = Digest.of(new byte[] {(byte) lane, (byte) seq[lane]}).hex();
+        Batch batch = new Batch(
+                cast.document().version(),
+                lane,
+                ++seq[lane],
+                parent,
+                1,
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(amendment));
         return cast.transactions().draft(cast.consortium().lanes().get(lane), batch);
     }
 

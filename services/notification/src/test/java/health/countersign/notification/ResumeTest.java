@@ -15,8 +15,8 @@ class ResumeTest {
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void atEveryCutNothingIsLostAndNothingRepeatedWhicheverProcessGoesOn(long seed) {
         Script script = Script.of(CAST, seed, 12);
-        Telling first = Telling.of(CAST, script, seed);
-        Telling other = Telling.of(CAST, script, seed + 100);
+        Telling first = Telling.of(script, seed);
+        Telling other = Telling.of(script, seed + 100);
 
         for (int cut = 0; cut <= first.told().size(); cut++) {
             String cursor = cursorAfter(first, cut);
@@ -31,11 +31,11 @@ class ResumeTest {
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void atEveryCutTheLogAloneIsEnoughToGoOn(long seed) {
         Script script = Script.of(CAST, seed, 12);
-        Telling first = Telling.of(CAST, script, seed);
+        Telling first = Telling.of(script, seed);
 
         for (int cut = 0; cut <= first.told().size(); cut++) {
             Progress progress = decoded(cursorAfter(first, cut));
-            Telling replay = first.again(CAST, script, seed + cut, progress.lane(Script.LANE));
+            Telling replay = first.again(script, seed + cut, progress.lane(Script.LANE));
 
             assertThat(sum(first, cut, replay.after(progress, at -> {})))
                     .as("cut %d of %d", cut, seed)
@@ -48,12 +48,12 @@ class ResumeTest {
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void whoeverBeginsWithTheLatestHasAllOfThemFromTheLogAlone(long seed) {
         Script script = Script.of(CAST, seed, 12);
-        Telling first = Telling.of(CAST, script, seed);
+        Telling first = Telling.of(script, seed);
         int all = first.told().size();
 
         for (int latest = 0; latest <= all; latest++) {
             Progress progress = first.window().recent(latest);
-            Telling replay = first.again(CAST, script, seed + latest, progress.lane(Script.LANE));
+            Telling replay = first.again(script, seed + latest, progress.lane(Script.LANE));
 
             assertThat(replay.after(progress, at -> {}))
                     .as("the latest %d of %d", latest, seed)

@@ -81,6 +81,7 @@ final class Script {
         List<Fact> written = facts.get(topic);
         Place place = new Place(topic, LANE, written.size() * 2L, 0);
         boolean draft = event instanceof BatchDrafted;
-        written.add(new Fact(place, Instant.ofEpochMilli(written.size()), event, draft ? changes : List.of()));
+        written.add(new Fact(
+                place, Instant.ofEpochMilli(written.size()), event, play.epoch(), draft ? changes : List.of()));
     }
 }

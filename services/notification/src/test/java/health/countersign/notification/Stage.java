@@ -214,6 +214,12 @@ final class Stage implements AutoCloseable {
         return await(log.append(topic, lane, Integer.toString(lane), List.of(events)));
     }
 
+    /** Appends the amendment that makes this cast, and that these lanes have entered it. */
+    void enter(Cast next, int... lanes) {
+        append(Topic.CONSORTIUM, 0, new Event.AmendmentSigned(next.amendment()));
+        Arrays.stream(lanes).forEach(lane -> append(Topic.CONSORTIUM, 0, next.entered(lane)));
+    }
+
     /** Appends the whole life of changes of one lane that go well, together in one batch. */
     void commit(Play play, List<Proposal> proposals, OrganizationId... approving) {
         int lane = proposals.get(0).header().card().lane(Cast.LANES);

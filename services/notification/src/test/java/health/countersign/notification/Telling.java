@@ -24,20 +24,20 @@ final class Telling {
     }
 
     /** Tells everything, with any interleaving of the topics. */
-    static Telling of(Cast cast, Script script, long seed) {
-        LaneMemory memory = memory(cast, change -> Optional.empty());
+    static Telling of(Script script, long seed) {
+        LaneMemory memory = memory(change -> Optional.empty());
         return of(memory, script, seed, new long[Flow.TOPICS.size()], place -> false);
     }
 
     /** Tells again what comes after a progress, with what this telling knows of changes that began before. */
-    Telling again(Cast cast, Script script, long seed, Marks progress) {
+    Telling again(Script script, long seed, Marks progress) {
         long[] from = progress.lookback();
-        LaneMemory memory = memory(cast, change -> story.memory().factsBefore(change, from));
+        LaneMemory memory = memory(change -> story.memory().factsBefore(change, from));
         return of(memory, script, seed, from, progress.copy()::has);
     }
 
-    private static LaneMemory memory(Cast cast, Function<ChangeId, Optional<ChangeFacts>> elsewhere) {
-        return new LaneMemory(cast.document(), new Sentences(Map.of()), 10_000, elsewhere);
+    private static LaneMemory memory(Function<ChangeId, Optional<ChangeFacts>> elsewhere) {
+        return new LaneMemory(new Sentences(Map.of()), 10_000, elsewhere);
     }
 
     private static Telling of(LaneMemory memory, Script script, long seed, long[] from, Predicate<Place> had) {
