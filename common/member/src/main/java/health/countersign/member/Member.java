@@ -43,6 +43,8 @@ import health.countersign.member.view.LogEnds;
 import health.countersign.member.view.LostOutcomeDesk;
 import health.countersign.member.view.OutcomeDesk;
 import health.countersign.member.view.Sentences;
+import health.countersign.platform.auth.Contacts;
+import health.countersign.platform.auth.Outbound;
 import health.countersign.platform.auth.OutboundSettings;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.log.EventConsumer;
@@ -103,6 +105,7 @@ public final class Member {
     private final KeyDesk keys;
     private final Reviewer reviewer;
     private final AmendmentDesk amendments;
+    private final Contacts contacts;
     private EventConsumer consumer;
 
     public Member(Vertx vertx, MemberIdentity self, RuleBook rules, Tools tools) {
@@ -135,9 +138,10 @@ public final class Member {
         this.repeater = new Repeater(vertx, work, resubmitter, submitter);
         this.joiner = new CardJoiner(vertx, self, work, submitter);
         this.reminder = new Reminder(vertx, self, work, tools.log());
-        ClaimCitations citations = ClaimCitations.of(vertx, self, work, tools.outbound(), tools.clock(), Scopes.CITE);
+        this.contacts = new Contacts(self.id(), self::epoch);
+        ClaimCitations citations = ClaimCitations.of(vertx, self, work, outbound(), Scopes.CITE);
         MemberApi.Way way = new MemberApi.Way(citations, submitter);
-        ReadsElsewhere elsewhere = new ReadsElsewhere(vertx, self.id(), tools.outbound(), tools.clock(), Scopes.READS);
+        ReadsElsewhere elsewhere = new ReadsElsewhere(vertx, outbound(), Scopes.READS);
         Sentences sentences = new Sentences(rules.catalogue());
         this.api = new MemberApi(new MemberApi.Inside(
                 self, work, way, elsewhere, arrivals, tools.ledger(), tools.clock(), sentences, amendments));
@@ -211,6 +215,15 @@ public final class Member {
     public void mount(Router router) {
         api.mount(router);
         fhir.mount(router);
+    }
+
+    /** What amendments say of the others' services. */
+    Contacts contacts() {
+        return contacts;
+    }
+
+    private Optional<Outbound> outbound() {
+        return tools.outbound().map(settings -> new Outbound(settings, contacts, tools.clock()));
     }
 
     /** Whether the view has what an answer needs. */

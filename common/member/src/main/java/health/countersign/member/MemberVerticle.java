@@ -176,6 +176,7 @@ public final class MemberVerticle extends VerticleBase {
                 HttpApi.router(vertx, settings.http(), Map.of("/fhir", new OutcomeForm()), platform.health()::away);
         member.mountOpen(router, SmartConfiguration.of(settings.auth()));
         platform.health().observe("issuers", authenticator::available);
+        authenticator.follow(member.contacts());
         Bearer bearer = new Bearer(authenticator);
         Gate gate = new Gate(member.catchUp());
         router.route("/v1/*").handler(bearer).handler(gate);

@@ -10,15 +10,14 @@ import health.countersign.json.StrictJson;
 import health.countersign.member.review.CareCitations;
 import health.countersign.member.review.FhirReference;
 import health.countersign.member.submit.Submission;
+import health.countersign.platform.auth.Outbound;
 import health.countersign.platform.auth.OutboundClient;
-import health.countersign.platform.auth.OutboundSettings;
 import health.countersign.platform.client.BoundedClient.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -32,9 +31,9 @@ final class CitationSource {
     private final Duration timeout;
 
     /** @param scope that citations want */
-    CitationSource(Vertx vertx, OrganizationId self, OutboundSettings settings, InstantSource clock, String scope) {
-        this.client = new OutboundClient(vertx, self, settings, clock, scope, LIMITS.bytes());
-        this.timeout = settings.timeout();
+    CitationSource(Vertx vertx, Outbound outbound, String scope) {
+        this.client = new OutboundClient(vertx, outbound, scope, LIMITS.bytes());
+        this.timeout = outbound.settings().timeout();
     }
 
     /**

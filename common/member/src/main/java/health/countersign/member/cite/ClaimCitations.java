@@ -20,11 +20,10 @@ import health.countersign.member.store.Entries;
 import health.countersign.member.store.Session;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.view.CitationOffice;
-import health.countersign.platform.auth.OutboundSettings;
+import health.countersign.platform.auth.Outbound;
 import health.countersign.platform.http.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -60,19 +59,13 @@ public final class ClaimCitations {
     }
 
     /**
-     * Asks with the tokens that these settings give; without settings nobody is asked.
+     * Without a way out nobody is asked.
      *
      * @param scope that citations want
      */
     public static ClaimCitations of(
-            Vertx vertx,
-            MemberIdentity self,
-            Work work,
-            Optional<OutboundSettings> settings,
-            InstantSource clock,
-            String scope) {
-        return new ClaimCitations(
-                self, work, settings.map(outbound -> new CitationSource(vertx, self.id(), outbound, clock, scope)));
+            Vertx vertx, MemberIdentity self, Work work, Optional<Outbound> outbound, String scope) {
+        return new ClaimCitations(self, work, outbound.map(way -> new CitationSource(vertx, way, scope)));
     }
 
     /**

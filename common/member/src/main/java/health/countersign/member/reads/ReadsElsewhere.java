@@ -5,12 +5,11 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
+import health.countersign.platform.auth.Outbound;
 import health.countersign.platform.auth.OutboundClient;
-import health.countersign.platform.auth.OutboundSettings;
 import health.countersign.platform.client.BoundedClient.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,13 +23,12 @@ public final class ReadsElsewhere {
     private final Optional<OutboundClient> client;
 
     /**
-     * Without settings nobody can be asked.
+     * Without a way out nobody can be asked.
      *
      * @param scope that the others want
      */
-    public ReadsElsewhere(
-            Vertx vertx, OrganizationId self, Optional<OutboundSettings> settings, InstantSource clock, String scope) {
-        this.client = settings.map(outbound -> new OutboundClient(vertx, self, outbound, clock, scope, LIMITS.bytes()));
+    public ReadsElsewhere(Vertx vertx, Optional<Outbound> outbound, String scope) {
+        this.client = outbound.map(way -> new OutboundClient(vertx, way, scope, LIMITS.bytes()));
     }
 
     /** Fails with the reason if the organization is away, is not upgraded, or does not tell. */

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.platform.auth.Contacts;
+import health.countersign.platform.auth.Outbound;
 import health.countersign.platform.auth.OutboundSettings;
 import health.countersign.platform.auth.OutboundSettings.Oauth;
+import health.countersign.platform.auth.SampleEpochs;
 import health.countersign.platform.settings.Secret;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -65,7 +68,9 @@ class ReadsElsewhereTest {
                 Optional.of(new Oauth(here.resolve("/token"), "client", new Secret("secret"))),
                 Optional.empty(),
                 Duration.ofSeconds(3));
-        return new ReadsElsewhere(vertx, HOSPITAL, Optional.of(settings), InstantSource.system(), "reads:read")
+        Contacts contacts = new Contacts(HOSPITAL, () -> SampleEpochs.first(HOSPITAL.value(), CLINIC.value()));
+        return new ReadsElsewhere(
+                        vertx, Optional.of(new Outbound(settings, contacts, InstantSource.system())), "reads:read")
                 .ask(service, CARD, new NamelessReads.Page(Optional.of(7L), 5))
                 .await();
     }

@@ -81,6 +81,11 @@ public record AuthSettings(String audience, Map<String, Issuer> issuers, Optiona
             return jwks.map(Path::toString).or(() -> jwksUri.map(URI::toString)).orElseThrow();
         }
 
+        /** The one organization for which it speaks, if there is only one. */
+        Optional<OrganizationId> only() {
+            return organization.or(() -> organizations.stream().findFirst().filter(first -> organizations.size() == 1));
+        }
+
         boolean speaksFor(OrganizationId organization) {
             return organizations.isEmpty() || organizations.contains(organization);
         }

@@ -28,16 +28,23 @@ public final class Authenticator {
 
     private static final int REMEMBERED = 1_000;
 
+    /** An organization's service issues its own tokens under its id and this. */
+    private static final String SERVICE = "-service";
+
+    /** Of such tokens, where the settings do not have their issuer. */
+    private static final Duration LONGEST_LIFE = Duration.ofHours(2);
+
     /** An issuer and its keys. */
     private record Pinned(Issuer issuer, KeySet keys) {}
 
-    /** A caller, and until when nobody looks at its token again. */
-    private record Known(Caller caller, Instant until) {}
+    /** A caller, and until when nobody looks at its token again, unless the consortium is amended. */
+    private record Known(Caller caller, Instant until, long version) {}
 
     private final String audience;
     private final InstantSource clock;
     private final Map<String, Pinned> issuers = new HashMap<>();
     private final Map<String, Known> remembered = BoundedMap.lru(REMEMBERED);
+    private volatile Optional<Contacts> contacts = Optional.empty();
 
     private Authenticator(Vertx vertx, AuthSettings settings, InstantSource clock) {
         this.audience = settings.audience();
@@ -69,6 +76,11 @@ public final class Authenticator {
         return Future.all(files).map(authenticator);
     }
 
+    /** From now on it takes the token keys that amendments bring, and refuses organizations that have left. */
+    public void follow(Contacts amended) {
+        contacts = Optional.of(amended);
+    }
+
     /** Fails while the keys of an issuer cannot be read: its callers may be refused. */
     public Future<Void> available() {
         return Future.join(issuers.values().stream()
@@ -79,20 +91,62 @@ public final class Authenticator {
 
     /** The caller that a token proves; fails with {@link TokenException} if it proves none. */
     public Future<Caller> authenticate(String token) {
-        Optional<Known> known = recall(token);
+        long version = contacts.map(Contacts::version).orElse(0L);
+        Optional<Known> known = recall(token).filter(seen -> seen.version() == version);
         if (known.isPresent()) {
             return Future.succeededFuture(known.get().caller());
         }
         return Future.succeededFuture(token).map(Token::parse).compose(parsed -> {
-            Pinned pinned = issuer(parsed);
-            require(parsed.isForAccess(), Reason.ID_TOKEN);
-            Instant expiry = expiry(parsed, pinned.issuer());
-            Caller caller = caller(parsed, pinned.issuer());
-            return verify(parsed, pinned.keys()).map(v -> {
-                remember(token, caller, expiry);
+            Future<Caller> proven =
+                    ofService(parsed).map(Future::succeededFuture).orElseGet(() -> ofPinned(parsed));
+            return proven.map(caller -> {
+                require(!isGone(caller.organization()), Reason.LEFT);
+                remember(token, caller, parsed.time("exp").orElseThrow(), version);
                 return caller;
             });
         });
+    }
+
+    private Future<Caller> ofPinned(Token token) {
+        Pinned pinned = issuer(token);
+        requireCurrent(token, Optional.of(pinned.issuer()));
+        Caller caller = caller(token, organization(token, pinned.issuer()));
+        return verify(token, pinned.keys()).map(caller);
+    }
+
+    /**
+     * Nothing unless an amendment has brought the keys of its issuer. No amendment gives keys that count for this
+     * service's own organization, or takes the place of an issuer that speaks for others, too.
+     */
+    private Optional<Caller> ofService(Token token) {
+        String name = token.claim("iss").orElse("");
+        Optional<Issuer> configured = Optional.ofNullable(issuers.get(name)).map(Pinned::issuer);
+        return contacts.flatMap(amended -> serviceOf(name)
+                .filter(id -> !id.equals(amended.self()))
+                .filter(id -> configured.isEmpty() || configured.get().only().equals(Optional.of(id)))
+                .flatMap(id -> amended.tokenKeys(id).map(keys -> {
+                    requireCurrent(token, configured);
+                    require(token.only("organization").equals(Optional.of(id.value())), Reason.ORGANIZATION);
+                    require(keys.containsKey(token.keyId()), Reason.UNKNOWN_KEY);
+                    token.verify(keys.get(token.keyId()));
+                    return caller(token, id);
+                })));
+    }
+
+    private static Optional<OrganizationId> serviceOf(String issuer) {
+        try {
+            return Optional.of(issuer)
+                    .filter(name -> name.endsWith(SERVICE))
+                    .map(name -> new OrganizationId(name.substring(0, name.length() - SERVICE.length())));
+        } catch (IllegalArgumentException noOrganization) {
+            return Optional.empty();
+        }
+    }
+
+    /** Who has left still reads what its own service has. */
+    private boolean isGone(OrganizationId organization) {
+        return contacts.filter(amended -> !amended.self().equals(organization) && amended.hasLeft(organization))
+                .isPresent();
     }
 
     private static Future<Void> verify(Token token, KeySet keys) {
@@ -103,20 +157,22 @@ public final class Authenticator {
         });
     }
 
-    private Caller caller(Token token, Issuer issuer) {
-        return new Caller(organization(token, issuer), token.scopes(), token.subject(), token.claim("patient"));
+    private static Caller caller(Token token, OrganizationId organization) {
+        return new Caller(organization, token.scopes(), token.subject(), token.claim("patient"));
     }
 
-    private Instant expiry(Token token, Issuer issuer) {
+    /** It is for access, to this service, now. */
+    private void requireCurrent(Token token, Optional<Issuer> issuer) {
+        require(token.isForAccess(), Reason.ID_TOKEN);
+        Duration longest = issuer.map(Issuer::maxLifetime).orElse(LONGEST_LIFE);
         Instant now = clock.instant();
         Instant expiry = token.time("exp").orElseThrow(() -> new TokenException(Reason.MALFORMED));
         Instant start = token.time("nbf").orElse(now);
         Instant issued = token.time("iat").orElse(start);
-        require(token.isFor(issuer.audience().orElse(audience)), Reason.AUDIENCE);
+        require(token.isFor(issuer.flatMap(Issuer::audience).orElse(audience)), Reason.AUDIENCE);
         require(now.isBefore(expiry), Reason.EXPIRED);
         require(!issued.isAfter(now.plus(LEEWAY)) && !start.isAfter(now.plus(LEEWAY)), Reason.NOT_YET);
-        require(!expiry.isAfter(issued.plus(issuer.maxLifetime())), Reason.LIVES_TOO_LONG);
-        return expiry;
+        require(!expiry.isAfter(issued.plus(longest)), Reason.LIVES_TOO_LONG);
     }
 
     private static OrganizationId organization(Token token, Issuer issuer) {
@@ -153,10 +209,10 @@ public final class Authenticator {
         }
     }
 
-    private void remember(String token, Caller caller, Instant expiry) {
+    private void remember(String token, Caller caller, Instant expiry, long version) {
         Instant longest = clock.instant().plus(LONGEST_MEMORY);
         synchronized (remembered) {
-            remembered.put(token, new Known(caller, expiry.isBefore(longest) ? expiry : longest));
+            remembered.put(token, new Known(caller, expiry.isBefore(longest) ? expiry : longest, version));
         }
     }
 }

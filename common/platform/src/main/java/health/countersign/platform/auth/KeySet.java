@@ -89,7 +89,7 @@ final class KeySet {
         Future<Buffer> bytes = ADDRESS.matcher(place).matches()
                 ? KeyFetch.get(vertx, place, PATIENCE)
                 : vertx.fileSystem().readFile(place);
-        return bytes.map(this::parse)
+        return bytes.map(read -> parse(place, read.toString(StandardCharsets.UTF_8)))
                 .onSuccess(this::replace)
                 .onComplete(read -> failed = read.failed())
                 .onFailure(failure -> LOG.atWarn()
@@ -133,11 +133,12 @@ final class KeySet {
         keys = found;
     }
 
-    private Map<String, VerificationKey> parse(Buffer bytes) {
+    /** @throws IllegalStateException if the text has no key that can be used */
+    static Map<String, VerificationKey> parse(String place, String text) {
         Map<String, VerificationKey> found = new HashMap<>();
         try {
-            Map<String, Object>[] all = JSONObjectUtils.getJSONObjectArray(
-                    JSONObjectUtils.parse(bytes.toString(StandardCharsets.UTF_8)), "keys");
+            Map<String, Object> set = JSONObjectUtils.parse(text);
+            Map<String, Object>[] all = set == null ? null : JSONObjectUtils.getJSONObjectArray(set, "keys");
             if (all == null) {
                 throw new ParseException("no list 'keys'", 0);
             }
@@ -156,7 +157,7 @@ final class KeySet {
     /** Issuers have keys for other things among them, so one that says nothing here takes no other along. */
     private static Optional<VerificationKey> usable(Map<String, Object> key) {
         try {
-            return VerificationKey.of(JWK.parse(key));
+            return key == null ? Optional.empty() : VerificationKey.of(JWK.parse(key));
         } catch (ParseException | JOSEException | IllegalArgumentException e) {
             LOG.atDebug().setCause(e).log("ignored an unusable key of a token issuer");
             return Optional.empty();

@@ -50,6 +50,10 @@ public final class LocalIssuer {
         return new LocalIssuer(issuer, IssuerKey.at(keyFile), clock);
     }
 
+    String keyId() {
+        return key.id();
+    }
+
     /** The public key, as a JSON Web Key Set. */
     public Map<String, Object> keySet() {
         return Map.of("keys", List.of(key.jwk()));

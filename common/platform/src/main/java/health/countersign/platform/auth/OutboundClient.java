@@ -5,15 +5,18 @@ import health.countersign.platform.client.BoundedClient;
 import health.countersign.platform.client.BoundedClient.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.InstantSource;
+import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Asks the services of other organizations, with a token for each. */
 public final class OutboundClient {
     private static final int LONGEST_CAUSE = 300;
+    private static final int UNAUTHENTICATED = 401;
 
     private final OutboundSettings settings;
+    private final Contacts contacts;
     private final OutboundTokens tokens;
     private final BoundedClient client;
 
@@ -21,21 +24,21 @@ public final class OutboundClient {
      * @param scope that every token has
      * @param mostBytes of an answer's body
      */
-    public OutboundClient(
-            Vertx vertx,
-            OrganizationId self,
-            OutboundSettings settings,
-            InstantSource clock,
-            String scope,
-            int mostBytes) {
-        this.settings = settings;
-        this.tokens = new OutboundTokens(vertx, self, settings, clock, scope);
+    public OutboundClient(Vertx vertx, Outbound outbound, String scope, int mostBytes) {
+        this.settings = outbound.settings();
+        this.contacts = outbound.contacts();
+        this.tokens = new OutboundTokens(vertx, outbound, scope);
         this.client = new BoundedClient(vertx, settings.timeout(), mostBytes);
     }
 
-    /** Whether the settings say where this organization's service is. */
+    /** Whether the settings or an amendment say where this organization's service is, and it has not left. */
     public boolean knows(OrganizationId organization) {
-        return settings.services().containsKey(organization.value());
+        return address(organization).isPresent() && !contacts.hasLeft(organization);
+    }
+
+    private Optional<URI> address(OrganizationId organization) {
+        return Optional.ofNullable(settings.services().get(organization.value()))
+                .or(() -> contacts.address(organization).filter(other -> !organization.equals(contacts.self())));
     }
 
     /**
@@ -44,11 +47,16 @@ public final class OutboundClient {
      * @param path with the query, such as {@code /v1/cards}
      */
     public Future<Reply> get(OrganizationId service, String path, Map<String, String> headers) {
-        String uri = settings.services().get(service.value()).toString().replaceAll("/+$", "") + path;
+        String uri = address(service).orElseThrow().toString().replaceAll("/+$", "") + path;
         return tokens.at(service)
                 .recover(failure -> failed("cannot get a token for its service", failure))
                 .compose(token ->
-                        client.get(uri, authorized(headers, token)).recover(failure -> failed("no response", failure)));
+                        client.get(uri, authorized(headers, token)).recover(failure -> failed("no response", failure)))
+                .onSuccess(reply -> {
+                    if (reply.status() == UNAUTHENTICATED) {
+                        tokens.forget(service);
+                    }
+                });
     }
 
     private static Map<String, String> authorized(Map<String, String> headers, String token) {

@@ -14,13 +14,16 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Tokens with which an organization's service speaks to those of others; each is used for half of its life. */
 public final class OutboundTokens {
@@ -28,12 +31,13 @@ public final class OutboundTokens {
     private static final JsonLimits LIMITS = JsonLimits.ofBytes(64 * 1024);
 
     private final Vertx vertx;
-    private final OrganizationId self;
+    private final Contacts contacts;
     private final OutboundSettings settings;
     private final InstantSource clock;
     private final String scope;
     private final BoundedClient client;
     private final Map<OrganizationId, Kept> kept = new HashMap<>();
+    private long version;
 
     private record Kept(Future<String> token, Instant until) {
         boolean isGood(Instant now) {
@@ -42,18 +46,22 @@ public final class OutboundTokens {
     }
 
     /** @param scope that every token has */
-    public OutboundTokens(
-            Vertx vertx, OrganizationId self, OutboundSettings settings, InstantSource clock, String scope) {
+    public OutboundTokens(Vertx vertx, Outbound outbound, String scope) {
         this.vertx = vertx;
-        this.self = self;
-        this.settings = settings;
-        this.clock = clock;
+        this.contacts = outbound.contacts();
+        this.settings = outbound.settings();
+        this.clock = outbound.clock();
         this.scope = scope;
         this.client = new BoundedClient(vertx, settings.timeout(), LIMITS.bytes());
     }
 
     /** A token for the service of this organization; all who ask meanwhile get the same. */
     public Future<String> at(OrganizationId service) {
+        long inForce = contacts.version();
+        if (version != inForce) {
+            version = inForce;
+            kept.clear(); // the amendment may have brought another key
+        }
         Instant now = clock.instant();
         Kept last = kept.get(service);
         if (last == null || !last.isGood(now)) {
@@ -61,6 +69,11 @@ public final class OutboundTokens {
             kept.put(service, last);
         }
         return last.token();
+    }
+
+    /** The service did not accept the token: the next call gets a new one. */
+    void forget(OrganizationId service) {
+        kept.remove(service);
     }
 
     private Future<String> fetch(OrganizationId service) {
@@ -79,8 +92,29 @@ public final class OutboundTokens {
         if (!Files.exists(local.key())) {
             throw new IOException("no issuer key at " + local.key());
         }
-        return LocalIssuer.at(local.key(), local.issuer(), clock)
-                .issue(audience, self, self + "-service", Set.of(scope));
+        OrganizationId self = contacts.self();
+        return issuer(local).issue(audience, self, self + "-service", Set.of(scope));
+    }
+
+    /** Keys that amendments bring are in files beside the first, whose names begin with its name. */
+    private LocalIssuer issuer(OutboundSettings.Local local) throws IOException {
+        Set<String> named = contacts.tokenKeys(contacts.self()).map(Map::keySet).orElse(Set.of());
+        for (Path file : named.isEmpty() ? List.<Path>of() : later(local.key())) {
+            LocalIssuer issuer = LocalIssuer.at(file, local.issuer(), clock);
+            if (named.contains(issuer.keyId())) {
+                return issuer;
+            }
+        }
+        return LocalIssuer.at(local.key(), local.issuer(), clock);
+    }
+
+    private static List<Path> later(Path first) throws IOException {
+        String beginning = first.getFileName() + ".";
+        try (Stream<Path> files = Files.list(first.toAbsolutePath().getParent())) {
+            return files.filter(file -> file.getFileName().toString().startsWith(beginning))
+                    .filter(Files::isRegularFile)
+                    .toList();
+        }
     }
 
     private static Map<String, String> headers(Oauth oauth) {

@@ -17,7 +17,8 @@ public final class TokenException extends RuntimeException {
         EXPIRED,
         NOT_YET,
         LIVES_TOO_LONG,
-        ORGANIZATION
+        ORGANIZATION,
+        LEFT
     }
 
     private final Reason reason;

@@ -71,6 +71,8 @@ public final class Bearer implements Handler<RoutingContext> {
             return Problems.unavailable(
                     "The identity provider that issued the token cannot be reached. Try again later.");
         }
-        return Problems.unauthenticated();
+        return reason == TokenException.Reason.LEFT
+                ? Problems.forbidden("The token's organization has left the consortium.")
+                : Problems.unauthenticated();
     }
 }

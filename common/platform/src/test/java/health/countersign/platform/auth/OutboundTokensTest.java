@@ -47,7 +47,8 @@ class OutboundTokensTest {
                 Optional.of(new Oauth(uri, "billing", new Secret("a:b c"))),
                 Optional.empty(),
                 Duration.ofSeconds(3));
-        tokens = new OutboundTokens(vertx, BILLING, settings, now::get, "citations:read");
+        Contacts contacts = new Contacts(BILLING, () -> SampleEpochs.first(BILLING.value(), HOSPITAL.value()));
+        tokens = new OutboundTokens(vertx, new Outbound(settings, contacts, now::get), "citations:read");
     }
 
     @AfterEach
