@@ -1,0 +1,206 @@
+package health.countersign.lab;
+
+import static health.countersign.ledger.LaptopConsortium.CLINIC;
+import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import health.countersign.app.CountersignMain;
+import health.countersign.app.console.Exit;
+import health.countersign.domain.Amendment;
+import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.AmendmentSigned;
+import health.countersign.domain.Event.EpochEntered;
+import health.countersign.domain.OrganizationId;
+import health.countersign.kafka.ClusterSettings;
+import health.countersign.kafka.KafkaCluster;
+import health.countersign.ledger.LaptopConsortium;
+import health.countersign.ledger.LaptopEpoch;
+import health.countersign.platform.access.AccessPlan;
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.KafkaSettings;
+import health.countersign.platform.log.Topic;
+import health.countersign.validator.stream.StreamsSettings;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Vertx;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** {@code topics create --rights} on a broker that asks for certificates, while one joins and one is expelled. */
+@Tag("campaign")
+class RightsIT {
+    private static final OrganizationId HOSPICE = new OrganizationId("hospice");
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    @TempDir
+    private Path directory;
+
+    private final Vertx vertx = Vertx.vertx();
+    private final LaptopEpoch first = LaptopEpoch.first(new LaptopConsortium("valley"));
+    private final LaptopEpoch second = first.amended();
+    private final LaptopEpoch third = second.next(second.amend()
+            .joining(HOSPICE, "medical")
+            .without(CLINIC)
+            .sealing("3 of (role:medical, role:billing, role:insurance)")
+            .agreed());
+    private final StringWriter said = new StringWriter();
+    private KafkaCluster cluster;
+    private Admin admin;
+    private EventLog log;
+
+    @BeforeEach
+    void start() throws Exception {
+        Files.write(
+                directory.resolve("consortium.json"),
+                CanonicalJson.bytes(first.consortium().tree()));
+        cluster = KafkaCluster.start(ClusterSettings.in(directory.resolve("kafka"), 1));
+        admin = Admin.create(cluster.properties(KafkaCluster.OPERATOR));
+        KafkaSettings operator =
+                KafkaSettings.at(cluster.bootstrapServers()).as(cluster.clientSettings(KafkaCluster.OPERATOR));
+        log = EventLog.open(vertx, operator, new SimpleMeterRegistry());
+    }
+
+    @AfterEach
+    void stop() {
+        try {
+            log.close().await();
+            admin.close();
+            vertx.close().await();
+        } finally {
+            cluster.brokers().forEach(cluster::kill);
+        }
+    }
+
+    @Test
+    void rightsFollowAmendments() throws Exception {
+        assertThat(give(Map.of(), first.epoch().members())).contains("the founders get the rights");
+
+        Amendment joining = third.amendment();
+        append(new AmendmentSigned(second.amendment()), new EpochEntered(second.witness(0, HOSPITAL_A)));
+        append(new AmendmentSigned(second.signed(joining.signedBy(List.of()), HOSPITAL_A)));
+        assertThat(give(Map.of(), first.epoch().members())).doesNotContain("founders");
+
+        append(new AmendmentSigned(joining));
+        give(
+                Map.of(),
+                Stream.concat(first.epoch().members().stream(), Stream.of(HOSPICE))
+                        .toList());
+
+        append(new EpochEntered(third.witness(0, HOSPICE)));
+        give(Map.of(), third.epoch().members());
+
+        whoJoinedAndWasShutOutStaysOut();
+        theTopicIsLost();
+        everythingIsLost();
+    }
+
+    private void whoJoinedAndWasShutOutStaysOut() throws Exception {
+        takeAway(right -> right.entry().principal().startsWith("User:hospice."));
+
+        assertThat(give(
+                        Map.of(),
+                        third.epoch().members().stream()
+                                .filter(id -> !id.equals(HOSPICE))
+                                .toList()))
+                .contains("--restore hospice");
+        give(Map.of(), third.epoch().members(), "--restore", "hospice");
+    }
+
+    private void theTopicIsLost() throws Exception {
+        admin.deleteRecords(Map.of(new TopicPartition(Topic.CONSORTIUM.wire(), 0), RecordsToDelete.beforeOffset(-1)))
+                .all()
+                .get();
+
+        assertThat(give(Map.of(), third.epoch().members())).contains("hospice keeps its rights");
+    }
+
+    private void everythingIsLost() throws Exception {
+        takeAway(right -> true);
+        Amendment unsigned = third.amendment().signedBy(List.of());
+
+        assertThat(run(saved(second.amendment(), unsigned))).isEqualTo(Exit.USAGE);
+        assertThat(said.toString()).contains("does not count after version 2");
+        give(saved(second.amendment(), third.amendment()), third.epoch().members());
+    }
+
+    private Map<String, Object> saved(Amendment... amendments) throws Exception {
+        Object answer =
+                Map.of("amendments", Stream.of(amendments).map(Amendment::tree).toList());
+        Files.write(directory.resolve("amendments.json"), CanonicalJson.bytes(answer));
+        return Map.of("amendments", "amendments.json");
+    }
+
+    /** Runs the command, after which these have all their rights and nobody else has any; gives what it said. */
+    private String give(Map<String, Object> more, List<OrganizationId> entitled, String... options) throws Exception {
+        assertThat(run(more, options)).as(said.toString()).isEqualTo(Exit.OK);
+        Set<AclBinding> wanted = AccessPlan.of(
+                        entitled.stream()
+                                .flatMap(id -> AccessPlan.ofOrganization(id.value()))
+                                .toList(),
+                        StreamsSettings.APPLICATION)
+                .bindings();
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(Set.copyOf(rights())).isEqualTo(wanted));
+        return said.toString();
+    }
+
+    private int run(Map<String, Object> more, String... options) throws Exception {
+        Map<String, Object> settings = new HashMap<>(more);
+        settings.put("consortium", "consortium.json");
+        settings.put(
+                "kafka",
+                Map.of(
+                        "bootstrap-servers",
+                        List.of(cluster.bootstrapServers()),
+                        "client",
+                        cluster.clientSettings(KafkaCluster.OPERATOR)));
+        Path file = Files.write(directory.resolve("operator.json"), CanonicalJson.bytes(settings));
+        said.getBuffer().setLength(0);
+        CommandLine line = CountersignMain.commandLine();
+        line.setOut(new PrintWriter(said));
+        line.setErr(new PrintWriter(said));
+        Stream<String> command = Stream.of("topics", "create", "--rights", "--settings", file.toString());
+        return line.execute(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+    }
+
+    private void append(Event... events) {
+        log.append(Topic.CONSORTIUM, 0, "amendment", List.of(events)).await();
+    }
+
+    private Collection<AclBinding> rights() throws Exception {
+        return admin.describeAcls(AclBindingFilter.ANY).values().get();
+    }
+
+    private void takeAway(Predicate<AclBinding> which) throws Exception {
+        admin.deleteAcls(rights().stream()
+                        .filter(which)
+                        .map(AclBinding::toFilter)
+                        .collect(Collectors.toSet()))
+                .all()
+                .get();
+        await().atMost(PATIENCE).until(() -> rights().stream().noneMatch(which));
+    }
+}
