@@ -22,6 +22,8 @@ image:
 
 consortium:
   configMap: countersign-consortium
+  # Its key with the answer to GET /v1/consortium/amendments: says who gets rights on a Kafka that has lost them.
+  amendments: ""
 
 kafka:
   bootstrapServers: []

@@ -63,7 +63,7 @@ organizations:
       local: {issuer: insurer-service, key: {secret: insurer-tokens, key: tokens.key}}
 
 image: {repository: registry.example/countersign, tag: "7", digest: "", pullPolicy: Always, pullSecrets: [registry]}
-consortium: {configMap: valley}
+consortium: {configMap: valley, amendments: amended.json}
 kafka:
   bootstrapServers: ["kafka:9092"]
   replication: 1

@@ -11,7 +11,7 @@ projected:
     {{- with .root.Values.consortium.configMap }}
     - configMap:
         name: {{ . }}
-        items: [{key: consortium.json, path: consortium.json}{{ if eq $program.kind "notification" }}, {key: catalogue.json, path: catalogue.json}{{ end }}]
+        items: [{key: consortium.json, path: consortium.json}{{ if eq $program.kind "notification" }}, {key: catalogue.json, path: catalogue.json}{{ end }}{{ with $program.amendments }}, {key: {{ . }}, path: amendments.json}{{ end }}]
     {{- end }}
     {{- with $program.kafkaSecret }}
     - secret:
@@ -27,6 +27,10 @@ projected:
     - secret:
         name: {{ . }}
         items: [{key: approval.key, path: keys/approval.key}, {key: seal.key, path: keys/seal.key}, {key: wrapping.key, path: keys/wrapping.key}]
+    - secret:
+        name: {{ . }}
+        optional: true
+        items: [{key: later.key, path: keys/later.key}]
     {{- end }}
     {{- with $program.cursorKey }}
     - secret:
@@ -39,6 +43,12 @@ projected:
         name: {{ .secret }}
         items: [{key: {{ .key }}, path: outbound/{{ $file }}}]
     {{- end }}
+    {{- end }}
+    {{- with dig "local" "key" dict ($program.outbound | default dict) }}
+    - secret:
+        name: {{ .secret }}
+        optional: true
+        items: [{key: {{ .key }}.next, path: outbound/tokens.key.next}]
     {{- end }}
     {{- with dig "postgres" dict ($program.store | default dict) }}
     {{- with .password }}

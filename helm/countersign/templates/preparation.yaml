@@ -6,7 +6,7 @@ Doing it again changes nothing.
 {{- $policy := .Values.networkPolicy }}
 {{- $create := list "topics" "create" "--settings" "/etc/countersign/settings.yaml" }}
 {{- if .Values.preparation.rights }}{{ $create = append $create "--rights" }}{{ end }}
-{{- $topics := dict "kind" "preparation" "program" "topics" "name" (printf "%s-topics" .Release.Name) "kafkaSecret" .Values.preparation.kafkaSecret "needs" (list $policy.dns $policy.kafka) "arguments" $create }}
+{{- $topics := dict "kind" "preparation" "program" "topics" "name" (printf "%s-topics" .Release.Name) "kafkaSecret" .Values.preparation.kafkaSecret "amendments" .Values.consortium.amendments "needs" (list $policy.dns $policy.kafka) "arguments" $create }}
 {{- $apis := list }}{{ $streams := list }}
 {{- range .Values.ledger.nodes }}{{ $apis = append $apis .api }}{{ $streams = append $streams .stream }}{{ end }}
 {{- $lanes := dict "kind" "preparation" "program" "lanes" "name" (printf "%s-lanes" .Release.Name) "needs" (list $policy.dns $policy.ledger) "arguments" (list "consortium" "open" "/etc/countersign/genesis.json" "--ledger" (join "," $apis) "--ledger-stream" (join "," $streams)) }}
@@ -65,6 +65,9 @@ metadata:
 data:
   settings.yaml: |
     consortium: consortium.json
+    {{- if $job.amendments }}
+    amendments: amendments.json
+    {{- end }}
     application: {{ $.Values.validator.application }}
     {{- include "countersign.settings.kafka" $context | nindent 4 }}
 {{- end }}

@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.app.command.OperatorSettings;
 import health.countersign.member.MemberSettings;
+import health.countersign.member.keys.KeyDirectory;
 import health.countersign.notification.NotificationSettings;
 import health.countersign.platform.settings.Secret;
 import health.countersign.platform.settings.Settings;
 import health.countersign.platform.settings.SettingsKeys;
 import health.countersign.validator.ValidatorSettings;
 import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -99,8 +101,23 @@ class ChartSettingsTest {
                 OperatorSettings settings =
                         Settings.read(OperatorSettings.class, Optional.of(folder.resolve("settings.yaml")), Map.of());
                 assertThat(settings.consortium()).exists();
+                assertThat(settings.amendments().filter(Files::exists).isPresent())
+                        .isEqualTo(values.equals(Chart.values("everything")));
             }
         }
+    }
+
+    @Test
+    void keysThatAnAmendmentBringsMayBeMissingAndAreFoundWhereTheServiceLooks() {
+        KubernetesObject office = programs(Chart.render(Chart.values("trial"))).stream()
+                .filter(program -> program.component().equals("billing"))
+                .findAny()
+                .orElseThrow();
+
+        assertThat(office.pod().orElseThrow().findValues("secret"))
+                .filteredOn(secret -> secret.path("optional").asBoolean())
+                .flatExtracting(secret -> secret.findValuesAsText("path"))
+                .containsExactly("keys/" + KeyDirectory.LATER, "outbound/tokens.key.next");
     }
 
     @Test
