@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
@@ -44,7 +45,8 @@ import java.util.zip.ZipFile;
 /**
  * Verifies a pack of Countersign: {@code java Verify.java PACK [CONSORTIUM]}. It needs only a JDK 17 or newer, and was
  * written from docs/proof.md, docs/protocol.md and docs/ledger.md without using any code of Countersign. Read it from
- * the top: the verdict, the pack, the consortium, a lane, a change, then conditions, signatures and JSON.
+ * the top: the verdict, the pack, the consortium, its amendments, a lane, a change, then conditions, signatures and
+ * JSON.
  *
  * <p>The exit code is 0 if everything is valid, 1 if something is not (it is named), 2 if the file is not a pack.
  */
@@ -127,7 +129,7 @@ public final class Verify {
             return report;
         }
         if (trusted != null
-                && !(trusted.hash.equals(consortium.hash)
+                && !(trusted.document.hash.equals(consortium.document.hash)
                         && trusted.lanes.equals(consortium.lanes)
                         && canonicalJson(trusted.ledger).equals(canonicalJson(consortium.ledger)))) {
             report.add("consortium: ", "", List.of(explain("foreign")));
@@ -135,29 +137,15 @@ public final class Verify {
         }
         report.lines.add("consortium %s version %d (%s): %s"
                 .formatted(
-                        consortium.version.get(0),
-                        consortium.version.get(1),
-                        consortium.hash,
+                        consortium.document.version.get(0),
+                        consortium.document.version.get(1),
+                        consortium.document.hash,
                         trusted == null
                                 ? "from the pack itself, compare it with a file that you trust"
                                 : "the same as in the file that you gave"));
         require(pack.lanes <= consortium.lanes.size(), "it has more lanes than its consortium");
         require(!pack.proofs || consortium.ledger != null, "it has proofs, but its consortium file names no chain");
-        Blocks blocks = consortium.ledger == null ? null : new Blocks(consortium.ledger, pack);
-        if (blocks != null) {
-            report.lines.add("ledger %s: %,d valid blocks, signed by more than two thirds of %,d validators"
-                    .formatted(blocks.chain, blocks.validBlocks, blocks.keys.size()));
-        }
-        Map<String, CardChange> valid = new LinkedHashMap<>();
-        for (int number = 0; number < consortium.lanes.size(); number++) {
-            Lane lane = new Lane(consortium, number);
-            lane.judge(pack, blocks);
-            report.add(
-                    "lane %d: ".formatted(number),
-                    ", %,d transactions, %,d changes".formatted(lane.transactions, (long) lane.committed.size()),
-                    lane.flaws);
-            valid.putAll(lane.shown);
-        }
+        Map<String, CardChange> valid = judgeLanes(pack, consortium, report);
         for (String card : pack.cards) {
             judgeCard(pack, card, valid, report);
         }
@@ -173,6 +161,33 @@ public final class Verify {
             changes.forEach(shown -> report.lines.add(shown.line()));
         }
         return report;
+    }
+
+    /** Lane 0 is the first: it says which amendments hold. Returns the valid changes of the cards in the pack. */
+    static Map<String, CardChange> judgeLanes(Pack pack, Consortium consortium, Report report) throws IOException {
+        List<Epoch> epochs = new ArrayList<>(List.of(new Epoch(consortium.document, consortium.ledger, null, null)));
+        Blocks blocks = null;
+        if (consortium.ledger != null) {
+            // A block may be signed by validators that only the next amendment names, so lane 0 is read twice.
+            new Lane(consortium, epochs, 0).judge(pack, null);
+            blocks = new Blocks(epochs, pack);
+        }
+        int top = report.lines.size();
+        if (blocks != null) {
+            report.lines.add(blocks.line());
+        }
+        Map<String, CardChange> valid = new LinkedHashMap<>();
+        for (int number = 0; number < consortium.lanes.size(); number++) {
+            Lane lane = new Lane(consortium, epochs, number);
+            lane.judge(pack, blocks);
+            report.add(
+                    "lane %d: ".formatted(number),
+                    ", %,d transactions, %,d changes".formatted(lane.transactions, (long) lane.committed.size()),
+                    lane.flaws);
+            valid.putAll(lane.shown);
+        }
+        report.lines.addAll(top, epochs.stream().skip(1).map(Epoch::line).toList());
+        return valid;
     }
 
     /** A valid change of a card in the pack, and what the pack proves about it. */
@@ -393,14 +408,22 @@ public final class Verify {
             Set<String> roles = names(fields.get("roles"), "a role");
             require(!roles.isEmpty(), "a role");
             Map<String, Object> keys = fields(fields.get("keys"), "approval", "seal", "recovery", "wrapping");
-            base64(keys.get("wrapping"), 32);
+            keys.values().forEach(key -> base64(key, 32));
             return new Member(
                     name(fields.get("id"), "an organization"),
                     roles,
-                    Ed25519.key(keys.get("approval")),
-                    Ed25519.key(keys.get("seal")),
-                    Ed25519.key(keys.get("recovery")),
+                    string(keys.get("approval")),
+                    string(keys.get("seal")),
+                    string(keys.get("recovery")),
                     string(keys.get("wrapping")));
+        }
+
+        List<String> keys() {
+            return List.of(approval, seal, recovery, wrapping);
+        }
+
+        void requireValidKeys() {
+            List.of(approval, seal, recovery).forEach(Ed25519::key);
         }
 
         boolean hasOneOf(Set<String> wanted) {
@@ -435,14 +458,8 @@ public final class Verify {
 
     /** Document and annex of a consortium file. The constructor checks that all members signed both. */
     static final class Consortium {
-        static final Set<String> SECTIONS = Set.of("identity", "medical", "billing", "insurance", "consent");
-
-        final List<?> version;
-        final String hash;
+        final Document document;
         final List<String> lanes = new ArrayList<>();
-        final Map<String, Member> members = new LinkedHashMap<>();
-        final Map<String, Terms> sections = new TreeMap<>();
-        final Quorum seal;
         /** The ledger's chain and its validators, or null if the consortium names none. */
         final Map<String, Object> ledger;
 
@@ -455,60 +472,88 @@ public final class Verify {
         }
 
         private Consortium(Map<String, Object> file) {
-            Map<String, Object> document = fields(
-                    file.get("document"),
-                    "v",
-                    "version",
-                    "previous",
-                    "lanes",
-                    "organizations",
-                    "sections",
-                    "seal",
-                    "ledger");
-            require(Long.valueOf(1).equals(document.get("v")), "a document with v = 1");
-            version = version(document.get("version"));
+            document = new Document(file.get("document"));
+            document.members.values().forEach(Member::requireValidKeys);
+            list(file.get("lanes")).forEach(lane -> lanes.add(hex(lane, 32)));
             require(
-                    (document.get("previous") == null) == version.get(1).equals(1L),
-                    "the hash of the previous version, except in version 1");
-            if (document.get("previous") != null) {
-                hex(document.get("previous"), 32);
-            }
-            string(document.get("ledger"));
-            readMembers(list(document.get("organizations")));
-            object(document.get("sections")).forEach((section, terms) -> sections.put(section, Terms.of(terms)));
-            require(SECTIONS.containsAll(sections.keySet()), "a known section");
-            Policy sealPolicy = Policy.of(string(document.get("seal")));
-            require(sealPolicy.text().equals(document.get("seal")), "a seal policy in its normal form");
-            seal = sealPolicy.resolve(members.values(), null);
-            sections.values().forEach(this::requireReaders);
-            hash = toHex(sha256(statement("consortium", document)));
-            readLanes(list(file.get("lanes")), number(document.get("lanes")));
-            requireSignedByAll(statement("consortium", document), list(file.get("signatures")));
+                    lanes.size() == document.lanes && new HashSet<>(lanes).size() == lanes.size(),
+                    "the ids of 1 to 256 lanes, each once");
+            requireSignedByAll(statement("consortium", document.tree), list(file.get("signatures")));
             Map<String, Object> annex = new HashMap<>();
-            ledger = file.containsKey("ledger") ? fields(file.get("ledger"), "chain", "validators") : null;
+            ledger = file.containsKey("ledger") ? chain(file.get("ledger")) : null;
             if (ledger != null) {
-                requireValidators();
+                validatorKeys(ledger).forEach(Ed25519::key);
                 annex.put("ledger", ledger);
             }
             annex.put("v", ledger == null ? 1L : 2L);
-            annex.put("document", hash);
+            annex.put("document", document.hash);
             annex.put("lanes", lanes);
             requireSignedByAll(statement("annex", annex), list(file.get("annexSignatures")));
-            new Lock(this);
+            new Lock(document);
         }
 
-        private void requireValidators() {
-            require(string(ledger.get("chain")).matches("[!-~]{1,50}"), "a chain's id");
-            List<?> validators = list(ledger.get("validators"));
-            Set<String> keys = new HashSet<>();
-            for (Object each : validators) {
-                List<?> pair = tuple(each, 2);
-                keys.add(Ed25519.key(pair.get(0)));
-                require(number(pair.get(1)) >= 1 && number(pair.get(1)) <= 1L << 40, "a validator's power");
-            }
+        private void requireSignedByAll(byte[] bytes, List<?> signatures) {
             require(
-                    !keys.isEmpty() && keys.size() <= 256 && keys.size() == validators.size(),
-                    "1 to 256 validators, each once");
+                    document.signers(Member::approval, bytes, signatures).equals(document.members.keySet()),
+                    "a valid signature of every member");
+        }
+    }
+
+    /** The ledger's chain and its validators. */
+    static Map<String, Object> chain(Object tree) {
+        Map<String, Object> ledger = fields(tree, "chain", "validators");
+        require(string(ledger.get("chain")).matches("[!-~]{1,50}"), "a chain's id");
+        for (Object each : list(ledger.get("validators"))) {
+            List<?> pair = tuple(each, 2);
+            base64(pair.get(0), 32);
+            require(number(pair.get(1)) >= 1 && number(pair.get(1)) <= 1L << 40, "a validator's power");
+        }
+        List<String> keys = validatorKeys(ledger);
+        require(
+                !keys.isEmpty() && keys.size() <= 256 && new HashSet<>(keys).size() == keys.size(),
+                "1 to 256 validators, each once");
+        return ledger;
+    }
+
+    static List<String> validatorKeys(Map<String, Object> ledger) {
+        return list(ledger.get("validators")).stream()
+                .map(each -> string(list(each).get(0)))
+                .toList();
+    }
+
+    /** One version of the consortium document. Whether its keys are valid and its lock fits is for the caller. */
+    static final class Document {
+        static final Set<String> SECTIONS = Set.of("identity", "medical", "billing", "insurance", "consent");
+
+        final Map<String, Object> tree;
+        final List<?> version;
+        final String hash;
+        final long lanes;
+        final Map<String, Member> members = new LinkedHashMap<>();
+        final Map<String, Terms> sections = new TreeMap<>();
+        final Quorum seal;
+
+        Document(Object given) {
+            tree = fields(given, "v", "version", "previous", "lanes", "organizations", "sections", "seal", "ledger");
+            require(Long.valueOf(1).equals(tree.get("v")), "a document with v = 1");
+            version = version(tree.get("version"));
+            require(
+                    (tree.get("previous") == null) == version.get(1).equals(1L),
+                    "the hash of the previous version, except in version 1");
+            if (tree.get("previous") != null) {
+                hex(tree.get("previous"), 32);
+            }
+            string(tree.get("ledger"));
+            lanes = number(tree.get("lanes"));
+            require(lanes >= 1 && lanes <= 256, "1 to 256 lanes");
+            readMembers(list(tree.get("organizations")));
+            object(tree.get("sections")).forEach((section, terms) -> sections.put(section, Terms.of(terms)));
+            require(SECTIONS.containsAll(sections.keySet()), "a known section");
+            Policy sealPolicy = Policy.of(string(tree.get("seal")));
+            require(sealPolicy.text().equals(tree.get("seal")), "a seal policy in its normal form");
+            seal = sealPolicy.resolve(members.values(), null);
+            sections.values().forEach(this::requireReaders);
+            hash = toHex(sha256(statement("consortium", tree)));
         }
 
         private void readMembers(List<?> organizations) {
@@ -519,15 +564,9 @@ public final class Verify {
                 require(last.compareTo(member.id) < 0, "organizations in ascending order");
                 last = member.id;
                 members.put(last, member);
-                keys.addAll(List.of(member.approval, member.seal, member.recovery, member.wrapping));
+                keys.addAll(member.keys());
             }
             require(keys.size() == 4 * members.size(), "that no key is used twice");
-        }
-
-        private void readLanes(List<?> ids, long expected) {
-            ids.forEach(lane -> lanes.add(hex(lane, 32)));
-            boolean fits = expected >= 1 && expected <= 256 && lanes.size() == expected;
-            require(fits && new HashSet<>(lanes).size() == lanes.size(), "the ids of 1 to 256 lanes, each once");
         }
 
         /** Every policy must need at least one approval of an organization that reads the section. */
@@ -539,17 +578,18 @@ public final class Verify {
             }
         }
 
-        private void requireSignedByAll(byte[] bytes, List<?> signatures) {
+        /** The members that signed these bytes with this one of their keys. */
+        Set<String> signers(Function<Member, String> key, byte[] bytes, List<?> signatures) {
             Set<String> signed = new HashSet<>();
             for (Object each : signatures) {
                 List<?> pair = tuple(each, 2);
                 Member member = members.get(name(pair.get(0), "an organization"));
                 byte[] signature = base64(pair.get(1), 64);
-                if (member != null && Ed25519.verifies(member.approval, bytes, signature)) {
+                if (member != null && Ed25519.verifies(key.apply(member), bytes, signature)) {
                     signed.add(member.id);
                 }
             }
-            require(signed.equals(members.keySet()), "a valid signature of every member");
+            return signed;
         }
 
         boolean writes(String organization, String section) {
@@ -570,6 +610,189 @@ public final class Verify {
         name(pair.get(0), "a consortium");
         require(number(pair.get(1)) >= 1, "a version from 1");
         return pair;
+    }
+
+    // ---- amendments -------------------------------------------------------------------------------------------------
+
+    /**
+     * By what a part of a lane is judged. {@code amendment} and {@code before} are null for the consortium as it was
+     * founded, {@code ledger} is null if it names no chain.
+     */
+    record Epoch(Document document, Map<String, Object> ledger, Amendment amendment, Epoch before) {
+        /** This one and those before it, the latest first. */
+        List<Document> documents() {
+            List<Document> all = new ArrayList<>();
+            for (Epoch each = this; each != null; each = each.before) {
+                all.add(each.document);
+            }
+            return all;
+        }
+
+        boolean isFounder(String organization) {
+            return before == null ? document.members.containsKey(organization) : before.isFounder(organization);
+        }
+
+        List<?> forms() {
+            return amendment == null ? List.of() : amendment.forms;
+        }
+
+        String line() {
+            Map<String, Member> old = before.document.members;
+            Map<String, Member> now = document.members;
+            List<String> said = new ArrayList<>();
+            say(said, now.keySet().stream().filter(id -> !old.containsKey(id)).toList(), " joined");
+            say(said, old.keySet().stream().filter(id -> !now.containsKey(id)).toList(), " left");
+            List<String> renewed = now.keySet().stream()
+                    .filter(id -> old.containsKey(id) && amendment.hasNewKeys(before, id))
+                    .toList();
+            say(said, renewed, " got new keys");
+            return "amendment to version %d (%s): %s"
+                    .formatted(
+                            document.version.get(1),
+                            amendment.fingerprint(),
+                            said.isEmpty() ? "the same members and keys" : String.join("; ", said));
+        }
+
+        private static void say(List<String> said, List<String> who, String what) {
+            if (!who.isEmpty()) {
+                said.add(String.join(", ", who) + what);
+            }
+        }
+    }
+
+    /** The next document, what comes with it, and signatures over {@code signed}, which is all the rest. */
+    record Amendment(
+            Document document,
+            Map<String, Object> ledger,
+            List<?> forms,
+            Set<String> contacts,
+            List<?> signatures,
+            byte[] signed) {
+        static final Set<String> KNOWN_FORMS = Set.of("handover", "numbers");
+
+        static Amendment of(Object tree) {
+            Map<String, Object> fields =
+                    new HashMap<>(fields(tree, "v", "document", "ledger", "forms", "contacts", "signatures"));
+            require(Long.valueOf(1).equals(fields.get("v")), "version 1 of an amendment");
+            List<?> forms = list(fields.get("forms"));
+            ascending(new HashSet<>(forms.stream().map(Verify::string).toList()), forms);
+            List<Object> contacts = new ArrayList<>();
+            for (Object each : list(fields.get("contacts"))) {
+                tuple(each, 3).forEach(Verify::string);
+                contacts.add(list(each).get(0));
+            }
+            List<?> signatures = list(fields.remove("signatures"));
+            for (Object each : signatures) {
+                name(tuple(each, 2).get(0), "an organization");
+                base64(list(each).get(1), 64);
+            }
+            return new Amendment(
+                    new Document(fields.get("document")),
+                    fields.get("ledger") == null ? null : chain(fields.get("ledger")),
+                    forms,
+                    names(contacts, "an organization"),
+                    signatures,
+                    statement("amendment", fields));
+        }
+
+        String fingerprint() {
+            return toHex(sha256(signed));
+        }
+
+        /** Whether a member of the next document joins, or has another key than before. */
+        boolean hasNewKeys(Epoch before, String id) {
+            Member was = before.document.members.get(id);
+            return was == null || !was.keys().equals(document.members.get(id).keys());
+        }
+
+        /** Whether it may follow this epoch, and enough have signed it. */
+        boolean counts(Epoch before) {
+            try {
+                requireFollows(before);
+                if (before.amendment == null) {
+                    requireNothingElse(before);
+                }
+                document.members.values().forEach(member -> requireFresh(before, member));
+                requireFit(before);
+            } catch (Invalid never) {
+                return false;
+            }
+            return isAgreed(before);
+        }
+
+        private void requireFollows(Epoch before) {
+            Document old = before.document;
+            long versions = before.documents().size();
+            require(old.version.get(1).equals(versions), "a consortium that was founded as version 1");
+            require(document.version.equals(List.of(old.version.get(0), versions + 1)), "the next version");
+            require(old.hash.equals(document.tree.get("previous")), "the hash of the version before");
+            require(document.lanes == old.lanes && keeps(old, "ledger"), "the same lanes and ledger");
+            require(
+                    ledger == null
+                            ? before.ledger == null
+                            : before.ledger != null && ledger.get("chain").equals(before.ledger.get("chain")),
+                    "the same chain");
+            require(forms.containsAll(before.forms()), "all forms that were switched on");
+        }
+
+        private boolean keeps(Document old, String field) {
+            return document.tree.get(field).equals(old.tree.get(field));
+        }
+
+        /** The first amendment may only remove members, and then adapt the terms. */
+        private void requireNothingElse(Epoch before) {
+            Document old = before.document;
+            require(
+                    list(old.tree.get("organizations")).containsAll(list(document.tree.get("organizations"))),
+                    "the same members, or fewer");
+            require(Objects.equals(ledger, before.ledger), "the same validators");
+            require(
+                    document.members.size() < old.members.size() || (keeps(old, "sections") && keeps(old, "seal")),
+                    "the same terms");
+        }
+
+        private void requireFresh(Epoch before, Member member) {
+            Member was = before.document.members.get(member.id);
+            Set<String> used = new HashSet<>();
+            for (Document earlier : before.documents()) {
+                require(was != null || !earlier.members.containsKey(member.id), "an id that nobody had");
+                earlier.members.values().forEach(each -> used.addAll(each.keys()));
+            }
+            for (int use = 0; use < member.keys().size(); use++) {
+                String key = member.keys().get(use);
+                require(!used.contains(key) || (was != null && was.keys().get(use).equals(key)), "a new key");
+            }
+            member.requireValidKeys();
+        }
+
+        private void requireFit(Epoch before) {
+            require(
+                    contacts.stream().allMatch(id -> document.members.containsKey(id) && hasNewKeys(before, id)),
+                    "contacts only of members with new keys");
+            new Lock(document);
+            if (ledger != null) {
+                validatorKeys(ledger).forEach(Ed25519::key);
+            }
+            require(signed.length <= 160 * 1024, "at most 160 KiB");
+        }
+
+        /** Only recovery keys count: those before it for agreeing, those after it for accepting new keys. */
+        private boolean isAgreed(Epoch before) {
+            Document old = before.document;
+            Set<String> agreeing = old.signers(Member::recovery, signed, signatures);
+            Set<String> accepting = document.signers(Member::recovery, signed, signatures);
+            for (String id : document.members.keySet()) {
+                boolean joins = !old.members.containsKey(id);
+                boolean allOthers = agreeing.size() == old.members.size() - 1;
+                boolean content = hasNewKeys(before, id)
+                        ? accepting.contains(id) && (joins || agreeing.contains(id) || allOthers)
+                        : before.amendment != null || agreeing.contains(id);
+                if (!content) {
+                    return false;
+                }
+            }
+            return old.seal.satisfiedBy(agreeing) && 2 * agreeing.size() > old.members.size();
+        }
     }
 
     // ---- policies ---------------------------------------------------------------------------------------------------
@@ -713,20 +936,29 @@ public final class Verify {
 
         long transactions;
 
-        final Consortium consortium;
         final int number;
+        /** What holds for the next transaction. */
+        Epoch epoch;
+
+        /** The epochs of lane 0, from the founding on: it adds them, and other lanes follow. */
+        private final List<Epoch> epochs;
+        /** The number that the next change of each card that is open gets, and the change before it. */
+        private final Map<String, List<Object>> next = new HashMap<>();
+
         private final String id;
-        private final Lock lock;
+        private Lock lock;
+        private int version = 1;
         private Set<String> cards = Set.of();
         private List<CardChange> latest = List.of();
         private String head;
         private long seq;
 
-        Lane(Consortium consortium, int number) {
-            this.consortium = consortium;
+        Lane(Consortium consortium, List<Epoch> epochs, int number) {
+            this.epochs = epochs;
+            this.epoch = epochs.get(0);
             this.number = number;
             this.id = consortium.lanes.get(number);
-            this.lock = new Lock(consortium);
+            this.lock = new Lock(epoch.document);
             this.head = id;
         }
 
@@ -739,8 +971,9 @@ public final class Verify {
                 byte[] line = lines.next();
                 while (linked && line != null) {
                     latest = new ArrayList<>();
+                    int place = version;
                     linked = judge(line);
-                    String unproven = linked && blocks != null ? blocks.fault(proofs.next(), line) : null;
+                    String unproven = linked && blocks != null ? blocks.fault(proofs.next(), line, place) : null;
                     if (unproven != null) {
                         flaw(seq, head, "", unproven);
                     } else if (linked && blocks != null) {
@@ -773,12 +1006,15 @@ public final class Verify {
             if (!(head.equals(tx.parent()) && tx.parentOutput() == 0)) {
                 return flaw(seq + 1, tx.id, "", "broken-chain");
             }
-            String fault = fault(tx);
+            String fault = openingFault(tx);
             if (fault == null) {
-                fault = judgeBatch(tx);
+                fault = judgeSealed(tx);
             }
             if (fault != null) {
                 flaw(seq + 1, tx.id, "", fault);
+            }
+            if ("unknown-form".equals(fault) || "epoch-early".equals(fault)) {
+                return false;
             }
             head = tx.id;
             seq++;
@@ -798,8 +1034,8 @@ public final class Verify {
             return agreed && tx.isSignedFor(lock.founders()) ? null : "genesis";
         }
 
-        /** What is wrong with the transaction itself, or null. */
-        private String fault(Transaction tx) {
+        /** What is wrong with how the transaction spends the lock, or null. */
+        private String openingFault(Transaction tx) {
             if (!id.equals(tx.asset())) {
                 return "unknown-lane";
             }
@@ -809,86 +1045,117 @@ public final class Verify {
             if (!tx.isSignedFor(lock.details())) {
                 return "fulfillment";
             }
-            if (!lock.sealed(tx.fulfillments.get(0).signatures())) {
-                return "seals";
-            }
-            Map<String, Object> output = object(tx.outputs.get(0));
-            Map<String, Object> condition = object(output.get("condition"));
-            if (!canonicalJson(condition.get("details")).equals(canonicalJson(lock.details()))) {
-                return "lock";
-            }
-            String keys = canonicalJson(Conditions.keys(lock.details()));
-            if (!canonicalJson(object(tx.inputs.get(0)).get("owners_before")).equals(keys)) {
-                return "owners-before";
-            }
-            if (!canonicalJson(output.get("public_keys")).equals(keys)) {
-                return "public-keys";
-            }
-            return Conditions.of(lock.details()).uri().equals(condition.get("uri")) ? null : "condition-uri";
+            return lock.sealed(tx.fulfillments.get(0).signatures()) ? null : "seals";
         }
 
-        private String judgeBatch(Transaction tx) {
-            Map<String, Object> batch;
-            List<Change> changes = new ArrayList<>();
-            List<Answer> late = new ArrayList<>();
-            try {
-                batch = fields(
-                        tx.tree.get("metadata"),
-                        "v",
-                        "consortium",
-                        "lane",
-                        "seq",
-                        "parent",
-                        "attempt",
-                        "changes",
-                        "refused");
-                require(Long.valueOf(1).equals(batch.get("v")), "version 1 of a batch");
-                version(batch.get("consortium"));
-                hex(batch.get("parent"), 32);
-                require(number(batch.get("lane")) >= 0 && number(batch.get("seq")) >= 1, "a lane and a number from 1");
-                require(number(batch.get("attempt")) >= 1, "an attempt from 1");
-                list(batch.get("changes")).forEach(change -> changes.add(Change.of(change)));
-                list(batch.get("refused")).forEach(refusal -> late.add(Answer.late(refusal)));
-            } catch (Invalid none) {
-                return "metadata";
+        /** What is wrong with how it locks the lane again, or null. */
+        private String closingFault(Transaction tx, Lock after) {
+            Map<String, Object> output = object(tx.outputs.get(0));
+            Map<String, Object> condition = object(output.get("condition"));
+            if (!canonicalJson(condition.get("details")).equals(canonicalJson(after.details()))) {
+                return "lock";
             }
-            String batchFault = batchFault(batch, changes.size(), late);
-            if (batchFault == null) {
-                changes.forEach(change -> judgeChange(tx, change));
-                late.stream()
+            if (!Conditions.keys(lock.details()).equals(object(tx.inputs.get(0)).get("owners_before"))) {
+                return "owners-before";
+            }
+            if (!Conditions.keys(after.details()).equals(output.get("public_keys"))) {
+                return "public-keys";
+            }
+            return Conditions.of(after.details()).uri().equals(condition.get("uri")) ? null : "condition-uri";
+        }
+
+        private String judgeSealed(Transaction tx) {
+            Object metadata = tx.tree.get("metadata");
+            if (version > 1 && metadata != null && object(metadata).get("v") instanceof Long format && format > 2) {
+                return "unknown-form";
+            }
+            Batch batch = Batch.orNull(metadata);
+            if (batch != null && batch.amendment != null) {
+                return judgeEpoch(tx, batch);
+            }
+            String fault = closingFault(tx, lock);
+            if (fault != null) {
+                return fault;
+            }
+            return batch == null || (version == 1 && batch.hasLaterForm()) ? "metadata" : judgeBatch(tx, batch);
+        }
+
+        /** Amendment and lock decide whether the lane enters the next version; other faults do not undo that. */
+        private String judgeEpoch(Transaction tx, Batch batch) {
+            Amendment amendment = batch.amendment;
+            if (!amendment.counts(epoch)) {
+                return "amendment";
+            }
+            if (number > 0 && epochs.size() == version) {
+                return "epoch-early";
+            }
+            if (number > 0 && !epochs.get(version).amendment.fingerprint().equals(amendment.fingerprint())) {
+                return "amendment";
+            }
+            if (!Amendment.KNOWN_FORMS.containsAll(amendment.forms)) {
+                return "unknown-form";
+            }
+            Lock after = new Lock(amendment.document);
+            String fault = closingFault(tx, after);
+            if ("lock".equals(fault)) {
+                return fault;
+            }
+            fault = fault == null ? batchFault(batch) : fault;
+            if (epochs.size() == version) {
+                epochs.add(new Epoch(amendment.document, amendment.ledger, amendment, epoch));
+            }
+            epoch = epochs.get(version++);
+            lock = after;
+            return fault;
+        }
+
+        private String judgeBatch(Transaction tx, Batch batch) {
+            String fault = batchFault(batch);
+            if (fault == null) {
+                for (int i = 0; i < batch.changes.size(); i++) {
+                    judgeChange(tx, batch.changes.get(i), batch.numbers.isEmpty() ? null : batch.numbers.get(i));
+                }
+                batch.late.stream()
                         .filter(refusal -> shown.containsKey(refusal.change))
                         .forEach(refusal -> shown.get(refusal.change).late.add(refusal));
             }
-            return batchFault;
+            return fault;
         }
 
-        private String batchFault(Map<String, Object> batch, int changes, List<Answer> late) {
-            if (!batch.get("consortium").equals(consortium.version)) {
+        private String batchFault(Batch batch) {
+            if (!batch.tree.get("consortium").equals(epoch.document.version)) {
                 return "consortium-version";
             }
-            if (!batch.get("lane").equals((long) number)) {
+            if (!batch.tree.get("lane").equals((long) number)) {
                 return "lane";
             }
-            if (!batch.get("seq").equals(seq + 1)) {
+            if (!batch.tree.get("seq").equals(seq + 1)) {
                 return "sequence";
             }
-            if (!batch.get("parent").equals(head)) {
+            if (!batch.tree.get("parent").equals(head)) {
                 return "parent";
             }
-            if (changes < 1 || changes > 500 || utf8(canonicalJson(batch)).length > 256 * 1024) {
+            if (!batch.isWithinLimits()) {
                 return "limits";
             }
-            return late.stream().allMatch(refusal -> refusal.verifies(consortium)) ? null : "answers";
+            if (!batch.late.stream().allMatch(refusal -> refusal.verifiesForAnyVersion(epoch))) {
+                return "answers";
+            }
+            boolean numbered = epoch.forms().contains("numbers") && !batch.changes.isEmpty();
+            return numbered == batch.numbers.isEmpty() ? "numbers" : null;
         }
 
-        /** An invalid change has no effect on the state. */
-        private void judgeChange(Transaction tx, Change change) {
+        /** An invalid change has no effect on the state. {@code given} is its number, or null in a batch without. */
+        private void judgeChange(Transaction tx, Change change, Object given) {
+            List<Object> due = next.getOrDefault(change.card(), Arrays.asList(1L, null));
             String fault = change.fault(this);
+            fault = fault == null && given != null && !given.equals(due) ? "numbers" : fault;
             if (fault != null) {
                 flaw(seq + 1, tx.id, " change " + change.id, fault);
                 return;
             }
             committed.put(change.id, change.header);
+            next.put(change.card(), List.of(number(due.get(0)) + 1, change.id));
             if (cards.contains(change.card())) {
                 latest.add(new CardChange(change));
                 shown.put(change.id, latest.get(latest.size() - 1));
@@ -896,38 +1163,101 @@ public final class Verify {
             change.touches.forEach((key, base) -> current.put(change.card() + key, change.id));
             if (change.opensCard()) {
                 parties.put(change.card(), change.parties());
+            } else if (change.handsOver()) {
+                parties.put(change.card(), canonicalJson(object(change.header.get("handover")).get("parties")));
             }
+        }
+    }
+
+    /** The metadata of a lane's transaction. {@code amendment} is null unless it begins an epoch. */
+    record Batch(
+            Map<String, Object> tree, List<Change> changes, List<Answer> late, List<?> numbers, Amendment amendment) {
+        static Batch orNull(Object metadata) {
+            try {
+                return of(object(metadata));
+            } catch (Invalid none) {
+                return null;
+            }
+        }
+
+        private static Batch of(Map<String, Object> tree) {
+            Map<String, Object> rest = new HashMap<>(tree);
+            rest.keySet().removeAll(Set.of("numbers", "amendment"));
+            fields(rest, "v", "consortium", "lane", "seq", "parent", "attempt", "changes", "refused");
+            require(number(tree.get("v")) == (rest.size() == tree.size() ? 1 : 2), "the version that its fields need");
+            version(tree.get("consortium"));
+            hex(tree.get("parent"), 32);
+            long lane = number(tree.get("lane"));
+            long attempt = number(tree.get("attempt"));
+            require(lane >= 0 && lane <= Integer.MAX_VALUE && number(tree.get("seq")) >= 1, "a lane and a place");
+            require(attempt >= 1 && attempt <= Integer.MAX_VALUE, "an attempt from 1");
+            List<Change> changes = list(tree.get("changes")).stream().map(Change::of).toList();
+            return new Batch(
+                    tree,
+                    changes,
+                    list(tree.get("refused")).stream().map(Answer::late).toList(),
+                    tree.containsKey("numbers") ? numbers(tuple(tree.get("numbers"), changes.size())) : List.of(),
+                    tree.containsKey("amendment") ? Amendment.of(tree.get("amendment")) : null);
+        }
+
+        private static List<?> numbers(List<?> numbers) {
+            require(!numbers.isEmpty(), "a number");
+            for (Object each : numbers) {
+                long number = number(tuple(each, 2).get(0));
+                Object before = list(each).get(1);
+                require(before == null ? number == 1 : number > 1 && !hex(before, 32).isEmpty(), "the change before");
+            }
+            return numbers;
+        }
+
+        boolean hasLaterForm() {
+            return !numbers.isEmpty() || changes.stream().anyMatch(Change::handsOver);
+        }
+
+        boolean isWithinLimits() {
+            boolean fits = amendment == null ? !changes.isEmpty() : changes.isEmpty() && late.isEmpty();
+            return fits && changes.size() <= 500 && utf8(canonicalJson(tree)).length <= 256 * 1024;
         }
     }
 
     // ---- proofs of the ledger's nodes -------------------------------------------------------------------------------
 
+    /** The validators that a version names, and the hash by which headers name them. */
+    record Validators(List<String> keys, List<Long> powers, String hash) {
+        static Validators of(Epoch epoch) {
+            List<Long> powers = new ArrayList<>();
+            List<byte[]> leaves = new ArrayList<>();
+            for (Object each : list(epoch.ledger.get("validators"))) {
+                List<?> pair = tuple(each, 2);
+                powers.add(number(pair.get(1)));
+                byte[] key = Blocks.join(HexFormat.of().parseHex("1624de6420"), base64(pair.get(0), 32));
+                leaves.add(Blocks.leaf(Blocks.join(Blocks.field(1, key), Blocks.field(2, number(pair.get(1))))));
+            }
+            return new Validators(validatorKeys(epoch.ledger), powers, toHex(merkleRoot(leaves)));
+        }
+    }
+
     /** The blocks of a pack, as Tendermint 0.31.5 hashes and signs them; each is judged once. */
     static final class Blocks {
-        final String chain;
-        final List<String> keys = new ArrayList<>();
-        long validBlocks;
         /** The time of the block that the last valid proof named. */
         String time;
 
-        private final List<Long> powers = new ArrayList<>();
-        private final String validatorsHash;
+        private final String chain;
+        /** Those of each version, from the first on. */
+        private final List<Validators> validators;
+
         private final Map<Long, Block> byHeight = new HashMap<>();
+        private long validBlocks;
 
-        /** What proofs need of a block; {@code fault} is null if the block is valid. */
-        record Block(long transactions, String data, String results, String time, String fault) {}
+        /**
+         * What proofs need of a block. {@code headerFault} is null if its headers are valid, {@code voteFault} if the
+         * votes of {@code signers} are; these are null if no version names them.
+         */
+        record Block(BlockHeader head, String results, String headerFault, Validators signers, String voteFault) {}
 
-        Blocks(Map<String, Object> ledger, Pack pack) throws IOException {
-            chain = string(ledger.get("chain"));
-            List<byte[]> leaves = new ArrayList<>();
-            for (Object each : list(ledger.get("validators"))) {
-                List<?> pair = tuple(each, 2);
-                keys.add(string(pair.get(0)));
-                powers.add(number(pair.get(1)));
-                byte[] key = join(HexFormat.of().parseHex("1624de6420"), base64(pair.get(0), 32));
-                leaves.add(leaf(join(field(1, key), field(2, number(pair.get(1))))));
-            }
-            validatorsHash = toHex(merkleRoot(leaves));
+        Blocks(List<Epoch> epochs, Pack pack) throws IOException {
+            chain = string(epochs.get(0).ledger.get("chain"));
+            validators = epochs.stream().map(Validators::of).toList();
             long last = -1;
             try (Lines lines = pack.lines("blocks.jsonl", Pack.LONGEST_PROOF)) {
                 for (byte[] line = lines.next(); line != null; line = lines.next()) {
@@ -936,16 +1266,31 @@ public final class Verify {
             }
         }
 
+        String line() {
+            String signers = new HashSet<>(validators).size() > 1
+                    ? "the validators of their time"
+                    : "%,d validators".formatted(validators.get(0).keys.size());
+            return "ledger %s: %,d valid blocks, signed by more than two thirds of %s"
+                    .formatted(chain, validBlocks, signers);
+        }
+
         /** Returns the block's height, or -1 for a line that is ignored. */
         private long read(byte[] line, long last) {
             try {
                 Map<String, Object> tree = fields(readCanonical(line), "header", "next", "commit");
                 BlockHeader head = BlockHeader.of(tree.get("header"));
                 BlockHeader next = BlockHeader.of(tree.get("next"));
-                String fault = fault(head, next, fields(tree.get("commit"), "parts", "round", "votes"));
+                Map<String, Object> commit = fields(tree.get("commit"), "parts", "round", "votes");
+                int votes = list(commit.get("votes")).size();
+                Validators signers = validators.stream()
+                        .filter(set -> set.hash.equals(next.validators) && set.keys.size() == votes)
+                        .findFirst()
+                        .orElse(null);
+                Block block = new Block(
+                        head, next.results, headerFault(head, next), signers, voteFault(next, commit, signers));
                 if (head.height > last) {
-                    byHeight.put(head.height, new Block(head.transactions, head.data, next.results, head.time, fault));
-                    validBlocks += fault == null ? 1 : 0;
+                    byHeight.put(head.height, block);
+                    validBlocks += block.headerFault == null && block.voteFault == null ? 1 : 0;
                 }
                 return head.height;
             } catch (Invalid unreadable) {
@@ -953,7 +1298,17 @@ public final class Verify {
             }
         }
 
-        private String fault(BlockHeader head, BlockHeader next, Map<String, Object> commit) {
+        private String headerFault(BlockHeader head, BlockHeader next) {
+            if (!head.chain.equals(chain) || !next.chain.equals(chain)) {
+                return "proof-chain";
+            }
+            if (head.height != next.height - 1) {
+                return "proof-height";
+            }
+            return next.last.equals(toHex(head.hash)) ? null : "proof-link";
+        }
+
+        private static String voteFault(BlockHeader next, Map<String, Object> commit, Validators signers) {
             List<?> parts = tuple(commit.get("parts"), 2);
             byte[] partsHash = hexOrNone(parts.get(1), 32);
             byte[] set = join(field(1, partsHash), field(2, natural(parts.get(0))));
@@ -971,32 +1326,33 @@ public final class Verify {
                     byte[] signature = base64(vote.get(1), 64);
                     byte[] time = time(vote.get(0));
                     byte[] body = join(start, field(5, time), field(6, utf8(next.chain)));
-                    votesVerify &= i < keys.size()
-                            && Ed25519.verifies(keys.get(i), join(uvarint(body.length), body), signature);
-                    power += i < keys.size() ? powers.get(i) : 0;
+                    votesVerify &= signers != null
+                            && Ed25519.verifies(signers.keys.get(i), join(uvarint(body.length), body), signature);
+                    power += signers != null ? signers.powers.get(i) : 0;
                 }
             }
-            if (!head.chain.equals(chain) || !next.chain.equals(chain)) {
-                return "proof-chain";
-            }
-            if (head.height != next.height - 1) {
-                return "proof-height";
-            }
-            if (!next.last.equals(toHex(head.hash))) {
-                return "proof-link";
-            }
-            if (!next.validators.equals(validatorsHash) || votes.size() != keys.size()) {
+            if (signers == null) {
                 return "proof-validators";
             }
             if (!votesVerify) {
                 return "proof-votes";
             }
-            long all = powers.stream().mapToLong(Long::longValue).sum();
+            long all = signers.powers.stream().mapToLong(Long::longValue).sum();
             return power * 3 > all * 2 ? null : "proof-power";
         }
 
-        /** What is wrong with the proof of a transaction, or null. */
-        String fault(byte[] line, byte[] transaction) {
+        /** The ledger does not change its validators at the very epoch: those of the versions around count, too. */
+        private String fault(Block block, int version) {
+            if (block.headerFault != null) {
+                return block.headerFault;
+            }
+            List<Validators> allowed =
+                    validators.subList(Math.max(0, version - 2), Math.min(validators.size(), version + 1));
+            return block.signers != null && allowed.contains(block.signers) ? block.voteFault : "proof-validators";
+        }
+
+        /** What is wrong with the proof of a transaction at whose place this version holds, or null. */
+        String fault(byte[] line, byte[] transaction, int version) {
             if (line == null) {
                 return "proof-missing";
             }
@@ -1029,16 +1385,16 @@ public final class Verify {
             if (block == null) {
                 return "proof-block";
             }
-            if (block.fault != null) {
-                return block.fault;
+            if (fault(block, version) != null) {
+                return fault(block, version);
             }
-            if (!isIncluded(leaf(sha256(raw)), index, block.transactions, data, block.data)) {
+            if (!isIncluded(leaf(sha256(raw)), index, block.head.transactions, data, block.head.data)) {
                 return "proof-data";
             }
-            if (!isIncluded(leaf(result), index, block.transactions, results, block.results)) {
+            if (!isIncluded(leaf(result), index, block.head.transactions, results, block.results)) {
                 return "proof-results";
             }
-            time = block.time;
+            time = block.head.time;
             return code == 0 ? null : "proof-refused";
         }
 
@@ -1228,8 +1584,11 @@ public final class Verify {
             List<Answer> answers) {
         static Change of(Object tree) {
             Map<String, Object> fields = fields(tree, "header", "signature", "approvals", "refusals");
-            Map<String, Object> header = fields(
-                    fields.get("header"),
+            Map<String, Object> header = object(fields.get("header"));
+            Map<String, Object> rest = new HashMap<>(header);
+            rest.remove("handover");
+            fields(
+                    rest,
                     "v",
                     "consortium",
                     "card",
@@ -1252,11 +1611,16 @@ public final class Verify {
         }
 
         private static Map<String, String> readHeader(Map<String, Object> header) {
-            require(Long.valueOf(1).equals(header.get("v")), "version 1 of a header");
+            require(number(header.get("v")) == (header.containsKey("handover") ? 2 : 1), "the version of its fields");
+            if (header.containsKey("handover")) {
+                Map<String, Object> handover = fields(header.get("handover"), "parties", "history");
+                require(!names(handover.get("parties"), "an organization").isEmpty(), "a party");
+                require(handover.get("history") instanceof Boolean, "true or false");
+            }
             version(header.get("consortium"));
             String card = string(header.get("card"));
             require(card.matches("[0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12}"), "a card");
-            require(Consortium.SECTIONS.contains(string(header.get("section"))), "a section");
+            require(Document.SECTIONS.contains(string(header.get("section"))), "a section");
             name(header.get("author"), "an organization");
             if (header.get("parties") != null) {
                 names(header.get("parties"), "an organization");
@@ -1305,8 +1669,14 @@ public final class Verify {
             return canonicalJson(header.get("parties"));
         }
 
-        boolean includes(String organization) {
-            return header.get("parties") == null || list(header.get("parties")).contains(organization);
+        /** A card that lists no parties has the founders, for ever. */
+        boolean includes(String organization, Epoch epoch) {
+            Object listed = header.get("parties");
+            return listed == null ? epoch.isFounder(organization) : list(listed).contains(organization);
+        }
+
+        boolean handsOver() {
+            return header.containsKey("handover");
         }
 
         boolean opensCard() {
@@ -1325,23 +1695,29 @@ public final class Verify {
         String fault(Lane lane) {
             String fault = membershipFault(lane);
             fault = fault == null ? continuityFault(lane) : fault;
-            return fault == null ? signatureFault(lane.consortium) : fault;
+            return fault == null ? signatureFault(lane.epoch) : fault;
         }
 
         private String membershipFault(Lane lane) {
-            Consortium consortium = lane.consortium;
-            if (!header.get("consortium").equals(consortium.version)) {
+            Document document = lane.epoch.document;
+            if (lane.epoch.documents().stream().noneMatch(made -> made.version.equals(header.get("consortium")))) {
                 return "consortium-version";
             }
             long first = ByteBuffer.wrap(sha256(utf8(card()))).getLong();
-            if (Long.remainderUnsigned(first, consortium.lanes.size()) != lane.number) {
+            if (Long.remainderUnsigned(first, document.lanes) != lane.number) {
                 return "lane";
             }
-            Terms terms = consortium.sections.get(section());
+            Terms terms = document.sections.get(section());
             if (terms == null || !terms.policy.text().equals(header.get("policy"))) {
                 return "policy";
             }
-            return consortium.writes(author(), section()) && includes(author()) ? null : "author";
+            if (!document.writes(author(), section()) || !includes(author(), lane.epoch)) {
+                return "author";
+            }
+            boolean mayHandOver = lane.epoch.forms().contains("handover")
+                    && section().equals("identity")
+                    && touches.get(touchKey(card(), "card")) != null;
+            return !handsOver() || mayHandOver ? null : "parties";
         }
 
         private String continuityFault(Lane lane) {
@@ -1367,39 +1743,39 @@ public final class Verify {
             return touchesNew(keys) || lane.current.containsKey(card() + keys) ? null : "section-keys";
         }
 
-        private String signatureFault(Consortium consortium) {
-            Member author = consortium.members.get(author());
+        private String signatureFault(Epoch epoch) {
+            Member author = epoch.document.members.get(author());
             if (!Ed25519.verifies(author.approval, statement("proposal", header), signature)) {
                 return "author-signature";
             }
             Set<String> answering = new HashSet<>();
             Set<String> approving = new HashSet<>();
             for (Answer answer : answers) {
-                if (!answering.add(answer.organization) || !counts(answer, consortium)) {
+                if (!answering.add(answer.organization) || !counts(answer, epoch)) {
                     return "answers";
                 }
                 if (answer.basis != null) {
                     approving.add(answer.organization);
                 }
             }
-            return endorsed(consortium, approving) ? null : "quorum";
+            return endorsed(epoch, approving) ? null : "quorum";
         }
 
         /** Whether the answer is signed, from a party other than the author, and has the right basis. */
-        private boolean counts(Answer answer, Consortium consortium) {
-            String basis = consortium.reads(answer.organization, section()) ? "content" : "header";
+        private boolean counts(Answer answer, Epoch epoch) {
+            String basis = epoch.document.reads(answer.organization, section()) ? "content" : "header";
             return (answer.basis == null || answer.basis.equals(basis))
-                    && includes(answer.organization)
+                    && includes(answer.organization, epoch)
                     && !answer.organization.equals(author())
-                    && answer.verifies(consortium);
+                    && answer.verifies(epoch, header.get("consortium"));
         }
 
-        private boolean endorsed(Consortium consortium, Set<String> approving) {
-            List<Member> parties = consortium.members.values().stream()
-                    .filter(each -> includes(each.id))
+        private boolean endorsed(Epoch epoch, Set<String> approving) {
+            List<Member> parties = epoch.document.members.values().stream()
+                    .filter(each -> includes(each.id, epoch))
                     .toList();
             try {
-                return consortium
+                return epoch.document
                         .sections
                         .get(section())
                         .resolve(parties, author())
@@ -1459,11 +1835,17 @@ public final class Verify {
                             .toList());
         }
 
-        boolean verifies(Consortium consortium) {
-            Member member = consortium.members.get(organization);
+        /** A late refusal comes without the header that names its version. */
+        boolean verifiesForAnyVersion(Epoch epoch) {
+            return epoch.documents().stream().anyMatch(made -> verifies(epoch, made.version));
+        }
+
+        /** Whether it is signed over this version, with the key that its organization has in this epoch. */
+        boolean verifies(Epoch epoch, Object version) {
+            Member member = epoch.document.members.get(organization);
             Map<String, Object> statement = new HashMap<>();
             statement.put("v", 1L);
-            statement.put("consortium", consortium.version);
+            statement.put("consortium", version);
             statement.put("change", change);
             statement.put("organization", organization);
             if (basis != null) {
@@ -1573,15 +1955,15 @@ public final class Verify {
         }
     }
 
-    /** The condition of all outputs of a lane: the seal policy, with either seal keys or recovery keys. */
+    /** The condition of the outputs of an epoch: the seal policy, with either seal keys or recovery keys. */
     static final class Lock {
-        private final Consortium consortium;
+        private final Document document;
         private final Map<String, Object> details;
 
-        Lock(Consortium consortium) {
-            this.consortium = consortium;
+        Lock(Document document) {
+            this.document = document;
             this.details =
-                    Conditions.threshold(1, List.of(compile(consortium.seal, true), compile(consortium.seal, false)));
+                    Conditions.threshold(1, List.of(compile(document.seal, true), compile(document.seal, false)));
             List<String> keys = Conditions.keys(details);
             boolean fits =
                     keys.size() <= 64 && new HashSet<>(keys).size() == keys.size() && Conditions.depth(details) <= 3;
@@ -1595,13 +1977,13 @@ public final class Verify {
         /** The condition of the first transaction: the signatures of all members. */
         Map<String, Object> founders() {
             List<Map<String, Object>> keys = new ArrayList<>();
-            consortium.members.values().forEach(member -> keys.add(Conditions.key(member.seal)));
+            document.members.values().forEach(member -> keys.add(Conditions.key(member.seal)));
             return Conditions.threshold(keys.size(), keys);
         }
 
         private Map<String, Object> compile(Quorum quorum, boolean seal) {
             if (quorum instanceof SingleMember one) {
-                Member member = consortium.members.get(one.organization);
+                Member member = document.members.get(one.organization);
                 return Conditions.key(seal ? member.seal : member.recovery);
             }
             Threshold threshold = (Threshold) quorum;
@@ -1616,7 +1998,7 @@ public final class Verify {
             signatures.forEach(signed -> keys.add(signed.key()));
             Set<String> sealing = new HashSet<>();
             Set<String> recovering = new HashSet<>();
-            for (Member member : consortium.members.values()) {
+            for (Member member : document.members.values()) {
                 if (keys.contains(member.seal)) {
                     sealing.add(member.id);
                 }
@@ -1624,7 +2006,7 @@ public final class Verify {
                     recovering.add(member.id);
                 }
             }
-            return consortium.seal.satisfiedBy(sealing) || consortium.seal.satisfiedBy(recovering);
+            return document.seal.satisfiedBy(sealing) || document.seal.satisfiedBy(recovering);
         }
 
         /** The first transaction of a lane, which follows from the document, without id and signatures. */
@@ -1632,10 +2014,10 @@ public final class Verify {
             Map<String, Object> data = new HashMap<>();
             data.put("v", 1L);
             data.put("kind", "countersign-lane");
-            data.put("consortium", consortium.version.get(0));
-            data.put("document", consortium.hash);
+            data.put("consortium", document.version.get(0));
+            data.put("document", document.hash);
             data.put("lane", (long) lane);
-            data.put("lanes", (long) consortium.lanes.size());
+            data.put("lanes", document.lanes);
             Map<String, Object> input = new HashMap<>();
             input.put("owners_before", Conditions.keys(founders()));
             input.put("fulfills", null);
@@ -2399,6 +2781,10 @@ public final class Verify {
             Map.entry("requirements", "a change that this one requires was not committed before it"),
             Map.entry("card", "the card has not been opened"),
             Map.entry("section-keys", "no change has created the keys of the section"),
+            Map.entry("amendment", "the amendment does not follow the document in force, or too few signed it"),
+            Map.entry("numbers", "the changes do not have the next numbers of their cards"),
+            Map.entry("epoch-early", "the lane enters a version that lane 0 has not entered"),
+            Map.entry("unknown-form", "the transaction has a form that only a later version of this program reads"),
             Map.entry("proof-missing", "there is no proof that the ledger's nodes committed the transaction"),
             Map.entry("proof-unreadable", "the line is not a proof in canonical JSON"),
             Map.entry("proof-transaction", "the proof belongs to another transaction, or has it in an ambiguous form"),

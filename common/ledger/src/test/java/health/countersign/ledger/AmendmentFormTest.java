@@ -75,7 +75,8 @@ class AmendmentFormTest {
     void noKeyIsUsedAgain() {
         Organization clinic = member(CLINIC);
         Organization.Keys keys = clinic.keys();
-        Organization.Keys swapped = new Organization.Keys(keys.seal(), keys.approval(), keys.recovery(), keys.wrapping());
+        Organization.Keys swapped =
+                new Organization.Keys(keys.seal(), keys.approval(), keys.recovery(), keys.wrapping());
         LaptopEpoch third = SECOND.next(SECOND.amend().renewing(CLINIC).agreed());
 
         assertThat(flaw(third, third.amend().with(clinic))).contains("a new key of clinic was used before");
@@ -105,7 +106,8 @@ class AmendmentFormTest {
         Organization clinic = member(CLINIC);
         Organization verbose = new Organization(CLINIC, "c".repeat(160 * 1024), clinic.roles(), clinic.keys());
 
-        assertThat(flaw(SECOND, SECOND.amend().sealing("any(clinic, all(clinic, insurer))"))).contains("each once");
+        assertThat(flaw(SECOND, SECOND.amend().sealing("any(clinic, all(clinic, insurer))")))
+                .contains("each once");
         assertThat(flaw(SECOND, SECOND.amend().with(verbose))).contains("larger than 160 KiB");
     }
 
@@ -122,6 +124,7 @@ class AmendmentFormTest {
     }
 
     private static LedgerChain chain(String id, String node) {
-        return new LedgerChain(id, List.of(new LedgerChain.Validator(LAPTOP.key(CLINIC, node).publicKey(), 10)));
+        return new LedgerChain(
+                id, List.of(new LedgerChain.Validator(LAPTOP.key(CLINIC, node).publicKey(), 10)));
     }
 }

@@ -29,8 +29,12 @@ class BallotsTest {
 
         hear(FIRST.signed(amendment, BILLING, CLINIC), FIRST.signed(amendment, CLINIC, HOSPITAL_A));
 
-        assertThat(ballots.find(amendment.fingerprint()).orElseThrow().missing()).containsExactly(HOSPITAL_B, INSURER);
-        assertThat(ballots.with(FIRST.signed(amendment, HOSPITAL_B, INSURER)).orElseThrow().counts()).isTrue();
+        assertThat(ballots.find(amendment.fingerprint()).orElseThrow().missing())
+                .containsExactly(HOSPITAL_B, INSURER);
+        assertThat(ballots.with(FIRST.signed(amendment, HOSPITAL_B, INSURER))
+                        .orElseThrow()
+                        .counts())
+                .isTrue();
         assertThat(ballots.after(FIRST.epoch())).singleElement().matches(ballot -> !ballot.counts());
     }
 
@@ -54,7 +58,9 @@ class BallotsTest {
         hear(SECOND.signed(expulsion, CLINIC));
 
         for (int i = 0; i < 20; i++) {
-            Amendment noise = SECOND.amend().joining(new OrganizationId("new-" + i), "medical").unsigned();
+            Amendment noise = SECOND.amend()
+                    .joining(new OrganizationId("new-" + i), "medical")
+                    .unsigned();
             hear(SECOND.signed(noise, HOSPITAL_B));
         }
         hear(SECOND.signed(expulsion, BILLING, INSURER));
@@ -85,7 +91,11 @@ class BallotsTest {
         LaptopEpoch other = SECOND.next(SECOND.amend().renewing(CLINIC).agreed());
         hear(SECOND.amendment(), one.amendment(), other.amendment());
 
-        Stream.of(SECOND.witness(0, CLINIC), one.witness(0, BILLING), other.witness(0, CLINIC), other.witness(0, INSURER))
+        Stream.of(
+                        SECOND.witness(0, CLINIC),
+                        one.witness(0, BILLING),
+                        other.witness(0, CLINIC),
+                        other.witness(0, INSURER))
                 .forEach(this::hear);
 
         assertThat(ballots.witnessed().amendments()).containsExactly(SECOND.amendment(), other.amendment());

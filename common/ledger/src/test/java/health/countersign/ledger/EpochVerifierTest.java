@@ -50,8 +50,10 @@ class EpochVerifierTest {
         lane.enter(THIRD.amendment()).add(addition(THIRD, CLINIC));
 
         assertThat(flaws(lane)).isEmpty();
-        assertThat(verifier.epochs().latest().epoch().amendments()).isEqualTo(THIRD.epoch().amendments());
-        assertThat(flaws(new LaptopLane(FIRST, 1).enter(SECOND.amendment(), THIRD.amendment()))).isEmpty();
+        assertThat(verifier.epochs().latest().epoch().amendments())
+                .isEqualTo(THIRD.epoch().amendments());
+        assertThat(flaws(new LaptopLane(FIRST, 1).enter(SECOND.amendment(), THIRD.amendment())))
+                .isEmpty();
     }
 
     @Test
@@ -64,7 +66,10 @@ class EpochVerifierTest {
 
     @Test
     void nothingCountsThatIsSignedWithReplacedKeysOrByWhoHasLeft() {
-        inThird().add(addition(SECOND, CLINIC)).add(addition(SECOND, HOSPITAL_A)).add(addition(SECOND, HOSPITAL_B));
+        inThird()
+                .add(addition(SECOND, CLINIC))
+                .add(addition(SECOND, HOSPITAL_A))
+                .add(addition(SECOND, HOSPITAL_B));
         Batch refusing = lane.batch(List.of(addition(THIRD, CLINIC)), late(SECOND), numbers(2, opening), null);
         lane.add(THIRD.seal(THIRD.draft(refusing)));
         lane.add(SECOND.seal(SECOND.draft(lane.batch(addition(THIRD, CLINIC)))));
@@ -160,12 +165,15 @@ class EpochVerifierTest {
 
         assertThat(FIRST.rules().check().placement(epoch, lane.state())).containsExactly(BatchCondition.LIMITS);
         lane.add(epoch).add(lane.batch(List.of(change), List.of(), numbers(2, opening), null));
-        assertThat(flaws(lane)).as("the epoch holds, and the change is still to come").containsExactly("limits");
+        assertThat(flaws(lane))
+                .as("the epoch holds, and the change is still to come")
+                .containsExactly("limits");
     }
 
     @Test
     void ofTwoAmendmentsAtOnceOnlyThatOfLaneZeroHolds() {
-        Amendment rival = SECOND.amend().endorsing(Section.IDENTITY, "any(role:medical)").agreed();
+        Amendment rival =
+                SECOND.amend().endorsing(Section.IDENTITY, "any(role:medical)").agreed();
         LaptopLane other = new LaptopLane(FIRST, 1).enter(SECOND.amendment(), rival);
 
         assertThat(flaws(inThird())).isEmpty();
@@ -179,7 +187,9 @@ class EpochVerifierTest {
         Transaction epoch = other.transactions().get(1);
 
         assertThatThrownBy(() -> verifier.judge(epoch, state))
-                .isInstanceOfSatisfying(CannotJudgeException.class, early -> assertThat(early.isEarly()).isTrue());
+                .isInstanceOfSatisfying(
+                        CannotJudgeException.class,
+                        early -> assertThat(early.isEarly()).isTrue());
         assertThat(state.seq()).isZero();
         assertThat(flaws(other.enter(THIRD.amendment()))).containsExactly("epoch-early");
         verifier.epochs().enter(SECOND.amendment());

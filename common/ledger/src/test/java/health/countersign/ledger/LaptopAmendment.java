@@ -60,8 +60,8 @@ public final class LaptopAmendment {
     /** A member gets new keys for these uses; for all if none is named. */
     public LaptopAmendment renewing(OrganizationId id, String... uses) {
         Organization member = members.get(id);
-        return with(new Organization(
-                id, member.name(), member.roles(), keys(id, uses.length == 0 ? USES : List.of(uses))));
+        return with(
+                new Organization(id, member.name(), member.roles(), keys(id, uses.length == 0 ? USES : List.of(uses))));
     }
 
     /** A member is or becomes as it is given. */
@@ -115,9 +115,8 @@ public final class LaptopAmendment {
 
     /** With the signatures of all who are members afterwards, by their recovery keys before and after. */
     public Amendment agreed() {
-        OrganizationId[] staying = before.epoch().members().stream()
-                .filter(members::containsKey)
-                .toArray(OrganizationId[]::new);
+        OrganizationId[] staying =
+                before.epoch().members().stream().filter(members::containsKey).toArray(OrganizationId[]::new);
         return before.accepted(
                 before.signed(unsigned(), staying), members.keySet().toArray(OrganizationId[]::new));
     }

@@ -33,7 +33,8 @@ class TallyTest {
 
     @Test
     void laterOnesNeedMoreThanHalfAlsoWhereFewerSeal() {
-        LaptopEpoch lax = SECOND.next(SECOND.amend().sealing("any(clinic, insurer)").agreed());
+        LaptopEpoch lax =
+                SECOND.next(SECOND.amend().sealing("any(clinic, insurer)").agreed());
         Amendment byTwo = lax.signed(lax.amend().unsigned(), CLINIC, INSURER);
 
         assertThat(counts(lax, byTwo)).isFalse();
@@ -42,7 +43,8 @@ class TallyTest {
 
     @Test
     void theSealPolicyBeforeItMustBeSatisfied() {
-        LaptopEpoch strict = SECOND.next(SECOND.amend().sealing("all(clinic, insurer)").agreed());
+        LaptopEpoch strict =
+                SECOND.next(SECOND.amend().sealing("all(clinic, insurer)").agreed());
         Amendment without =
                 strict.signed(strict.amend().sealing("any(clinic)").unsigned(), BILLING, CLINIC, HOSPITAL_A);
 
@@ -54,7 +56,8 @@ class TallyTest {
     void whoIsExpelledCannotVeto() {
         Amendment expulsion = SECOND.amend().without(HOSPITAL_B).unsigned();
 
-        assertThat(counts(SECOND, SECOND.signed(expulsion, BILLING, CLINIC, INSURER))).isTrue();
+        assertThat(counts(SECOND, SECOND.signed(expulsion, BILLING, CLINIC, INSURER)))
+                .isTrue();
     }
 
     @Test
@@ -62,10 +65,12 @@ class TallyTest {
         Amendment joining = SECOND.amend().joining(PHARMACY, "medical").unsigned();
         Amendment invited = SECOND.signed(joining, BILLING, CLINIC, INSURER);
 
-        assertThat(Tally.of(SECOND.epoch(), invited, LAPTOP.ed25519()).required()).containsExactly(PHARMACY);
+        assertThat(Tally.of(SECOND.epoch(), invited, LAPTOP.ed25519()).required())
+                .containsExactly(PHARMACY);
         assertThat(counts(SECOND, invited)).isFalse();
         assertThat(counts(SECOND, SECOND.accepted(invited, PHARMACY))).isTrue();
-        assertThat(counts(SECOND, SECOND.accepted(SECOND.signed(joining, BILLING, CLINIC), PHARMACY))).isFalse();
+        assertThat(counts(SECOND, SECOND.accepted(SECOND.signed(joining, BILLING, CLINIC), PHARMACY)))
+                .isFalse();
     }
 
     @Test
@@ -74,15 +79,18 @@ class TallyTest {
 
         assertThat(counts(SECOND, SECOND.signed(byOthers, CLINIC))).isFalse();
         assertThat(counts(SECOND, SECOND.accepted(byOthers, CLINIC))).isFalse();
-        assertThat(counts(SECOND, SECOND.accepted(SECOND.signed(byOthers, CLINIC), CLINIC))).isTrue();
+        assertThat(counts(SECOND, SECOND.accepted(SECOND.signed(byOthers, CLINIC), CLINIC)))
+                .isTrue();
     }
 
     @Test
     void whoKeepsItsRecoveryKeySignsOnceAndMust() {
         Amendment renewal = SECOND.amend().renewing(CLINIC, "approval", "seal").unsigned();
 
-        assertThat(counts(SECOND, SECOND.signed(renewal, BILLING, CLINIC, INSURER))).isTrue();
-        assertThat(counts(SECOND, SECOND.signed(renewal, BILLING, HOSPITAL_A, HOSPITAL_B, INSURER))).isFalse();
+        assertThat(counts(SECOND, SECOND.signed(renewal, BILLING, CLINIC, INSURER)))
+                .isTrue();
+        assertThat(counts(SECOND, SECOND.signed(renewal, BILLING, HOSPITAL_A, HOSPITAL_B, INSURER)))
+                .isFalse();
     }
 
     /** Even if most members are taken in by the thief. */
@@ -94,7 +102,8 @@ class TallyTest {
                 .toList());
 
         assertThat(counts(SECOND, stolen)).isFalse();
-        assertThat(counts(SECOND, SECOND.signed(stolen, BILLING, HOSPITAL_A, INSURER))).isFalse();
+        assertThat(counts(SECOND, SECOND.signed(stolen, BILLING, HOSPITAL_A, INSURER)))
+                .isFalse();
     }
 
     @Test

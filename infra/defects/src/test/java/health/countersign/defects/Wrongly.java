@@ -33,7 +33,8 @@ public final class Wrongly {
         return (key, message, signature) -> verifier.verifies(key, message, signature)
                 || document.organizations().stream()
                         .map(Organization::keys)
-                        .filter(keys -> keys.seal().equals(key) || keys.recovery().equals(key))
+                        .filter(keys ->
+                                keys.seal().equals(key) || keys.recovery().equals(key))
                         .anyMatch(keys -> verifier.verifies(keys.approval(), message, signature));
     }
 }

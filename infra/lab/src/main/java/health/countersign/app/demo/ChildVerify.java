@@ -49,6 +49,9 @@ final class ChildVerify {
     private static LedgerReport report(Object tree) {
         Fields fields = Fields.of(tree);
         fields.bool("stands");
+        if (fields.has("amendments")) {
+            fields.raw("amendments");
+        }
         LedgerReport report =
                 new LedgerReport(fields.list("lanes", ChildVerify::lane), fields.list("foreign", String.class::cast));
         fields.end();

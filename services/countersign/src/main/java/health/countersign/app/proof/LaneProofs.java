@@ -17,10 +17,10 @@ final class LaneProofs {
     }
 
     /** What the pack proves of the lane's next transaction; nothing where nothing is to be proven. */
-    PackBlockVerifier.Proof next(Transaction tx) throws IOException {
+    PackBlockVerifier.Proof next(Transaction tx, long version) throws IOException {
         return blocks.isEmpty()
                 ? new PackBlockVerifier.Proof(Optional.empty(), Optional.empty())
-                : blocks.get().verify(lines.next(), tx);
+                : blocks.get().verify(lines.next(), tx, (int) version);
     }
 
     /** What is wrong with what follows the last transaction's proof. */

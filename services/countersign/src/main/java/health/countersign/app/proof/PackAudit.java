@@ -1,8 +1,10 @@
 package health.countersign.app.proof;
 
+import health.countersign.app.verify.AmendmentReport;
 import health.countersign.app.verify.LaneReport;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Consortium;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.json.MalformedJsonException;
@@ -53,10 +55,17 @@ public final class PackAudit {
         if (pack.hasProofs() && consortium.chain().isEmpty()) {
             throw new MalformedPackException("it has proofs, but its consortium file names no chain");
         }
-        Optional<PackBlockVerifier> blocks = blocks(consortium);
+        return judge(consortium, named(consortium, trusted.isPresent()), judged);
+    }
+
+    private PackReport judge(Consortium consortium, ConsortiumVerdict named, Runnable judged) throws IOException {
+        Verifier verifier = new Verifier(consortium, signatures);
+        if (consortium.chain().isPresent() || lanes(consortium)[0] != 0) {
+            findEpochs(consortium, verifier);
+        }
+        Optional<PackBlockVerifier> blocks = blocks(verifier.epochs().latest().epoch());
         List<ChangeEvidence> standing = new ArrayList<>();
         List<LaneReport> lanes = new ArrayList<>();
-        Verifier verifier = new Verifier(consortium, signatures);
         for (int lane : lanes(consortium)) {
             PackLaneVerifier packed =
                     new PackLaneVerifier(lane, consortium.lanes().get(lane), verifier, cards(), only.isPresent());
@@ -69,18 +78,25 @@ public final class PackAudit {
             }
             standing.addAll(packed.standing());
         }
-        Optional<ChainVerdict> ledger = consortium
-                .chain()
-                .map(chain -> new ChainVerdict(
-                        chain.chain(),
-                        chain.validators().size(),
-                        blocks.orElseThrow().standing()));
-        return new PackReport(named(consortium, trusted.isPresent()), ledger, lanes, cards(standing));
+        List<AmendmentReport> amendments =
+                AmendmentReport.upTo(verifier.epochs().latest().epoch());
+        return new PackReport(named, amendments, blocks.map(PackBlockVerifier::verdict), lanes, cards(standing));
+    }
+
+    /** Reads lane 0 for its amendments alone: other lanes need them, and so do the blocks of lane 0 itself. */
+    private void findEpochs(Consortium consortium, Verifier verifier) throws IOException {
+        try (PackLines lines = pack.lane(0);
+                PackLines proofs = pack.proofs(0)) {
+            new PackLaneVerifier(0, consortium.lanes().get(0), verifier, Set.of(), true)
+                    .verify(lines, new LaneProofs(Optional.empty(), proofs), () -> {});
+        } catch (MalformedPackException cutShort) {
+            // Whoever asks for this lane is told when it is judged; other lanes go as far as its amendments are there.
+        }
     }
 
     /** Judged before the lanes: one block serves transactions of several. */
-    private Optional<PackBlockVerifier> blocks(Consortium consortium) throws IOException {
-        Optional<PackBlockVerifier> blocks = consortium.chain().map(chain -> new PackBlockVerifier(chain, signatures));
+    private Optional<PackBlockVerifier> blocks(Epoch latest) throws IOException {
+        Optional<PackBlockVerifier> blocks = latest.chain().map(chain -> new PackBlockVerifier(latest, signatures));
         if (blocks.isPresent()) {
             try (PackLines lines = pack.blocks()) {
                 blocks.get().read(lines);
@@ -139,6 +155,6 @@ public final class PackAudit {
     }
 
     private static PackReport nothing(ConsortiumVerdict.Flaw flaw) {
-        return new PackReport(ConsortiumVerdict.of(flaw), Optional.empty(), List.of(), List.of());
+        return new PackReport(ConsortiumVerdict.of(flaw), List.of(), Optional.empty(), List.of(), List.of());
     }
 }

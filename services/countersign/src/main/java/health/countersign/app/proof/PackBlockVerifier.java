@@ -1,6 +1,7 @@
 package health.countersign.app.proof;
 
 import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.LedgerChain;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.SignatureVerifier;
@@ -15,17 +16,32 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** Verifies the blocks of a pack, each once, and the proofs that a transaction is in one of them. */
 final class PackBlockVerifier {
-    private final ChainJudge judge;
+    /** What each version names, from the first on. */
+    private final List<LedgerChain> chains;
+
+    private final Map<LedgerChain, ChainJudge> judges = new HashMap<>();
     private final Map<Long, Judged> blocks = new HashMap<>();
     private long last = -1;
 
-    private record Judged(BlockProof proof, Optional<ProofFlaw> flaw) {}
+    /** A block, and what is wrong with it by each set of validators. */
+    private record Judged(BlockProof proof, Map<LedgerChain, Optional<ProofFlaw>> flaws) {
+        /** A block names its validators, so it fits one of these sets at most. */
+        Optional<ProofFlaw> flaw(List<LedgerChain> allowed) {
+            Optional<ProofFlaw> others = Optional.of(ProofFlaw.VALIDATORS);
+            return allowed.stream()
+                    .map(flaws::get)
+                    .filter(flaw -> !flaw.equals(others))
+                    .findFirst()
+                    .orElse(others);
+        }
+    }
 
     /** Why a line does not prove that the chain holds a transaction, or the time of the block that holds it. */
     record Proof(Optional<ProofFlaw> flaw, Optional<Instant> time) {
@@ -34,8 +50,11 @@ final class PackBlockVerifier {
         }
     }
 
-    PackBlockVerifier(LedgerChain chain, SignatureVerifier signatures) {
-        this.judge = new ChainJudge(chain, signatures);
+    /** @param latest of a consortium that names a chain */
+    PackBlockVerifier(Epoch latest, SignatureVerifier signatures) {
+        this.chains =
+                latest.all().stream().map(epoch -> epoch.chain().orElseThrow()).toList();
+        chains.forEach(chain -> judges.put(chain, new ChainJudge(chain, signatures)));
     }
 
     /** Verifies all blocks; a line that is no canonical block, or not higher than those before, counts for nothing. */
@@ -49,16 +68,26 @@ final class PackBlockVerifier {
 
     private void add(BlockProof block) {
         last = block.header().height();
-        blocks.put(last, new Judged(block, judge.flaw(block)));
+        Map<LedgerChain, Optional<ProofFlaw>> flaws = new HashMap<>();
+        judges.forEach((chain, judge) -> flaws.put(chain, judge.flaw(block)));
+        blocks.put(last, new Judged(block, flaws));
     }
 
-    /** How many blocks are shown to be in the chain. */
-    long standing() {
-        return blocks.values().stream().filter(block -> block.flaw().isEmpty()).count();
+    ChainVerdict verdict() {
+        LedgerChain latest = chains.get(chains.size() - 1);
+        long standing = blocks.values().stream()
+                .filter(block -> block.flaw(chains).isEmpty())
+                .count();
+        return new ChainVerdict(latest.chain(), latest.validators().size(), judges.size() > 1, standing);
     }
 
-    /** What this line proves of the transaction. */
-    Proof verify(Optional<byte[]> line, Transaction tx) {
+    /**
+     * What this line proves of the transaction.
+     *
+     * @param version that holds at its place; the ledger does not change its validators at the very epoch, so those of
+     *     the version before and of the one after count, too
+     */
+    Proof verify(Optional<byte[]> line, Transaction tx, int version) {
         if (line.isEmpty()) {
             return Proof.not(ProofFlaw.MISSING);
         }
@@ -74,7 +103,7 @@ final class PackBlockVerifier {
         if (block == null) {
             return Proof.not(ProofFlaw.BLOCK);
         }
-        return block.flaw()
+        return block.flaw(chains.subList(Math.max(0, version - 2), Math.min(chains.size(), version + 1)))
                 .or(() -> ChainJudge.flaw(proof, block.proof()))
                 .map(Proof::not)
                 .orElseGet(() -> new Proof(

@@ -10,6 +10,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.LaneOverlay;
 import health.countersign.domain.MalformedException;
 import health.countersign.json.MalformedJsonException;
+import health.countersign.ledger.CannotJudgeException;
 import health.countersign.ledger.InvalidTransactionException;
 import health.countersign.ledger.LedgerViolation;
 import health.countersign.ledger.Transaction;
@@ -28,8 +29,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Verifies a lane of a pack from its genesis to its last line, or to where the chain breaks: nothing after that can be
- * verified. Collects the valid changes of the pack's cards.
+ * Verifies a lane of a pack from its genesis to its last line, or to where the chain breaks or cannot be judged:
+ * nothing after that can be verified. Collects the valid changes of the pack's cards.
  */
 final class PackLaneVerifier {
     private static final LedgerViolation UNREADABLE =
@@ -86,9 +87,15 @@ final class PackLaneVerifier {
             return false;
         }
         boolean first = transactions == 0;
-        TransactionVerdict verdict =
-                first ? verifier.judgeGenesis(read.get(), lane) : verifier.judge(read.get(), state);
+        long version = state.version();
         transactions++;
+        TransactionVerdict verdict;
+        try {
+            verdict = first ? verifier.judgeGenesis(read.get(), lane) : verifier.judge(read.get(), state);
+        } catch (CannotJudgeException end) {
+            flaw(read.get().id(), state.seq() + 1, end.violation());
+            return false;
+        }
         int known = flaws.size();
         flaws.addAll(LaneReport.flaws(verdict));
         boolean connected = first
@@ -98,7 +105,7 @@ final class PackLaneVerifier {
                         .isEmpty();
         Optional<Instant> time = Optional.empty();
         if (connected) {
-            PackBlockVerifier.Proof proof = proofs.next(read.get());
+            PackBlockVerifier.Proof proof = proofs.next(read.get(), version);
             proof.flaw().ifPresent(flaw -> flaw(verdict.transaction(), verdict.seq(), flaw.violation()));
             time = proof.time();
         }
@@ -107,12 +114,14 @@ final class PackLaneVerifier {
             Batch.of(read.get().metadata()).late().forEach(this::remember);
         }
         if (only && connected) {
-            Set<String> ours = changes(read.get());
-            flaws.subList(known, flaws.size())
-                    .removeIf(
-                            flaw -> flaw.change().map(id -> !ours.contains(id)).orElse(ours.isEmpty()));
+            forgetOthers(flaws.subList(known, flaws.size()), read.get());
         }
         return connected;
+    }
+
+    private void forgetOthers(List<Flaw> found, Transaction transaction) {
+        Set<String> ours = changes(transaction);
+        found.removeIf(flaw -> flaw.change().map(id -> !ours.contains(id)).orElse(ours.isEmpty()));
     }
 
     /** Those of these cards in a transaction, valid or not. */
@@ -122,7 +131,7 @@ final class PackLaneVerifier {
                     .filter(change -> cards.contains(change.header().card()))
                     .map(change -> change.id().hex())
                     .collect(Collectors.toSet());
-        } catch (MalformedException noBatch) {
+        } catch (MalformedException | IllegalArgumentException noBatch) {
             return Set.of();
         }
     }

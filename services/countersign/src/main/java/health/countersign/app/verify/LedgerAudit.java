@@ -10,6 +10,8 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** Judges every lane of a consortium as a ledger holds it. */
 public final class LedgerAudit {
@@ -32,7 +34,7 @@ public final class LedgerAudit {
      */
     public record Stage(String name, long done, long total) {}
 
-    /** Reads all blocks, then judges all lanes, several at a time, on worker threads. */
+    /** Reads all blocks, then judges lane 0, which decides on amendments, and the others at once, on worker threads. */
     public Future<LedgerReport> run(Consumer<Stage> progress) {
         List<String> lanes = consortium.lanes();
         List<List<Transaction>> chains = new ArrayList<>();
@@ -50,24 +52,25 @@ public final class LedgerAudit {
                 .compose(range -> range.map(known -> walk.read(
                                 known, sort, read -> progress.accept(new Stage("blocks read", read, known.blocks()))))
                         .orElseGet(Future::succeededFuture))
-                .compose(read -> judge(chains, progress))
-                .map(reports -> new LedgerReport(reports, foreign));
+                .compose(read -> judge(chains, foreign, progress));
     }
 
-    private Future<List<LaneReport>> judge(List<List<Transaction>> chains, Consumer<Stage> progress) {
+    private Future<LedgerReport> judge(List<List<Transaction>> chains, List<String> foreign, Consumer<Stage> progress) {
         Verifier verifier = new Verifier(consortium, signatures);
         Counted counted = new Counted(chains.stream().mapToLong(List::size).sum(), progress);
-        List<Future<LaneReport>> reports = new ArrayList<>();
-        for (int lane = 0; lane < chains.size(); lane++) {
-            int number = lane;
-            List<Transaction> chain = chains.get(lane);
-            reports.add(vertx.executeBlocking(
-                    () -> chain.isEmpty()
-                            ? LaneReport.missing(number)
-                            : LaneReport.of(verifier.judgeLane(number, counted.each(chain))),
-                    false));
-        }
-        return Future.all(reports).map(all -> all.<LaneReport>list());
+        IntFunction<Future<LaneReport>> judge = lane -> vertx.executeBlocking(
+                () -> chains.get(lane).isEmpty()
+                        ? LaneReport.missing(lane)
+                        : LaneReport.of(verifier.judgeLane(lane, counted.each(chains.get(lane)))),
+                false);
+        Future<LaneReport> first = judge.apply(0);
+        return first.compose(decided -> Future.all(IntStream.range(0, chains.size())
+                        .mapToObj(lane -> lane == 0 ? first : judge.apply(lane))
+                        .toList()))
+                .map(all -> new LedgerReport(
+                        all.list(),
+                        foreign,
+                        AmendmentReport.upTo(verifier.epochs().latest().epoch())));
     }
 
     /** Counts transactions as the verifier takes them. */

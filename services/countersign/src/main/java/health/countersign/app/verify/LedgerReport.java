@@ -10,10 +10,16 @@ import java.util.Map;
  *
  * @param foreign ids of transactions in the same blocks that belong to no lane; anybody may write such
  */
-public record LedgerReport(List<LaneReport> lanes, List<String> foreign) {
+public record LedgerReport(List<LaneReport> lanes, List<String> foreign, List<AmendmentReport> amendments) {
     public LedgerReport {
         lanes = List.copyOf(lanes);
         foreign = List.copyOf(foreign);
+        amendments = List.copyOf(amendments);
+    }
+
+    /** One that tells of no amendment. */
+    public LedgerReport(List<LaneReport> lanes, List<String> foreign) {
+        this(lanes, foreign, List.of());
     }
 
     public boolean stands() {
@@ -36,6 +42,7 @@ public record LedgerReport(List<LaneReport> lanes, List<String> foreign) {
     /** As a person reads it. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
+        amendments.forEach(amendment -> lines.add(amendment.line()));
         lanes.forEach(lane -> lines.addAll(lane.lines()));
         if (!foreign.isEmpty()) {
             lines.add("%,d transactions on the ledger belong to no lane and are ignored; anyone can write them"
@@ -49,6 +56,11 @@ public record LedgerReport(List<LaneReport> lanes, List<String> foreign) {
     public Map<String, Object> tree() {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("stands", stands());
+        if (!amendments.isEmpty()) {
+            tree.put(
+                    "amendments",
+                    amendments.stream().<Object>map(AmendmentReport::tree).toList());
+        }
         tree.put("lanes", lanes.stream().<Object>map(LaneReport::tree).toList());
         tree.put("foreign", List.<Object>copyOf(foreign));
         return tree;

@@ -1,0 +1,86 @@
+package health.countersign.app.verify;
+
+import health.countersign.domain.Digest;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What an amendment that lane 0 has entered did to the members.
+ *
+ * @param version that it brought
+ * @param newKeys members that stayed and replaced a key
+ */
+public record AmendmentReport(
+        long version,
+        Digest fingerprint,
+        List<OrganizationId> joined,
+        List<OrganizationId> left,
+        List<OrganizationId> newKeys) {
+    public AmendmentReport {
+        joined = List.copyOf(joined);
+        left = List.copyOf(left);
+        newKeys = List.copyOf(newKeys);
+    }
+
+    /** One for each amendment that led to an epoch, in their order. */
+    public static List<AmendmentReport> upTo(Epoch latest) {
+        List<Epoch> all = latest.all();
+        return IntStream.range(1, all.size())
+                .mapToObj(i -> of(all.get(i - 1), all.get(i)))
+                .toList();
+    }
+
+    private static AmendmentReport of(Epoch before, Epoch after) {
+        List<OrganizationId> newKeys = after.document().organizations().stream()
+                .filter(member -> before.document()
+                        .organization(member.id())
+                        .filter(was -> !was.keys().equals(member.keys()))
+                        .isPresent())
+                .map(Organization::id)
+                .toList();
+        Digest fingerprint = after.amendment().orElseThrow().fingerprint();
+        return new AmendmentReport(after.version(), fingerprint, onlyIn(after, before), onlyIn(before, after), newKeys);
+    }
+
+    private static List<OrganizationId> onlyIn(Epoch one, Epoch other) {
+        return one.members().stream()
+                .filter(id -> !other.members().contains(id))
+                .toList();
+    }
+
+    /** As a person reads it. */
+    public String line() {
+        List<String> said = Stream.of(said(joined, " joined"), said(left, " left"), said(newKeys, " got new keys"))
+                .flatMap(Optional::stream)
+                .toList();
+        return "amendment to version %d (%s): %s"
+                .formatted(
+                        version, fingerprint, said.isEmpty() ? "the same members and keys" : String.join("; ", said));
+    }
+
+    private static Optional<String> said(List<OrganizationId> who, String what) {
+        return who.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", names(who)) + what);
+    }
+
+    /** As it is printed for programs. */
+    public Map<String, Object> tree() {
+        Map<String, Object> tree = new LinkedHashMap<>();
+        tree.put("version", version);
+        tree.put("fingerprint", fingerprint.hex());
+        tree.put("joined", names(joined));
+        tree.put("left", names(left));
+        tree.put("newKeys", names(newKeys));
+        return tree;
+    }
+
+    private static List<String> names(List<OrganizationId> who) {
+        return who.stream().map(OrganizationId::value).toList();
+    }
+}

@@ -1,0 +1,223 @@
+package health.countersign.app.proof;
+
+import static health.countersign.ledger.LaptopConsortium.CLINIC;
+import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
+import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.app.console.Exit;
+import health.countersign.app.proof.IndependentVerifier.Answer;
+import health.countersign.domain.Batch;
+import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.Header;
+import health.countersign.json.JsonLimits;
+import health.countersign.json.StrictJson;
+import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.LaptopConsortium;
+import health.countersign.ledger.LaptopEpoch;
+import health.countersign.ledger.LaptopLane;
+import health.countersign.ledger.Transaction;
+import health.countersign.ledger.tendermint.LoneValidator;
+import health.countersign.ledger.tendermint.TransactionProof;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What both verifiers say of packs of a consortium that was amended: the same, word for word. */
+class AmendedPackTest {
+    @TempDir
+    private static Path directory;
+
+    private static IndependentVerifier independent;
+    private static Path trusted;
+
+    @BeforeAll
+    static void found() throws Exception {
+        independent = IndependentVerifier.compile(Files.createDirectory(directory.resolve("classes")));
+        trusted = Files.write(
+                directory.resolve("consortium.json"),
+                CanonicalJson.bytes(Town.FIRST.consortium().tree()));
+    }
+
+    @Test
+    void theFoundingFileIsEnoughToVerifyThroughAllEpochs() throws Exception {
+        List<String> lines = bothSay(new Town().lived().pack(), Exit.OK);
+
+        assertThat(lines.subList(1, 5))
+                .containsExactly(
+                        "amendment to version 2 (%s): the same members and keys"
+                                .formatted(Town.SECOND.amendment().fingerprint()),
+                        "amendment to version 3 (%s): pharmacy joined; hospital-b left; clinic, insurer got new keys"
+                                .formatted(Town.THIRD.amendment().fingerprint()),
+                        "lane 0: valid, 3 transactions, 0 changes",
+                        "lane 1: valid, 7 transactions, 6 changes");
+        assertThat(lines).anyMatch(line -> line.contains("identity by pharmacy; approved by billing-office"));
+        assertThat(lines).anyMatch(line -> line.contains("refused too late by clinic"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("health.countersign.app.proof.EpochTampering#all")
+    void everyTamperingIsNamed(EpochTampering tampering) throws Exception {
+        Town town = new Town();
+        tampering.forge().accept(town);
+
+        List<String> lines = bothSay(town.pack(), tampering.codes().isEmpty() ? Exit.OK : Exit.NO);
+
+        assertThat(lines.stream().filter(line -> line.startsWith(" ")).map(line -> line.split(": |, ", -1)[1]))
+                .containsExactlyElementsOf(tampering.codes());
+    }
+
+    @Test
+    void oneCardIsJudgedWithTheAmendmentsOfLaneZeroAndWithoutItsFlaws() throws Exception {
+        Town town = new Town().lived();
+        town.first.add(town.first.sealed(Map.of("anything", "else")));
+        Path flawed = town.pack().write(directory.resolve("flawed.zip"));
+        Path cut = town.pack()
+                .edit("lanes/0.jsonl", lines -> lines.subList(2, 4).clear())
+                .write(directory.resolve("cut.zip"));
+
+        assertThat(OurVerifier.judge(flawed, town.card, trusted).lines())
+                .anyMatch(line -> line.startsWith("amendment to version 3"))
+                .endsWith("verified");
+        assertThat(OurVerifier.judge(cut, town.card, trusted).lines())
+                .anyMatch(line -> line.contains("epoch-early, "))
+                .endsWith("NOT VERIFIED");
+    }
+
+    @Test
+    void programsAreToldOfAmendmentsOnlyIfThereAreAny() throws Exception {
+        assertThat(tree(new Town().pack())).containsOnlyKeys("stands", "consortium", "ledger", "lanes", "cards");
+        assertThat(CanonicalJson.text(tree(new Town().lived().pack()).get("amendments")))
+                .endsWith("\"joined\":[\"pharmacy\"],\"left\":[\"hospital-b\"],"
+                        + "\"newKeys\":[\"clinic\",\"insurer\"],\"version\":3}]");
+    }
+
+    /** Lane 0 has five transactions, at whose places versions 1, 1, 2, 3 and 4 hold; version 3 names the new node. */
+    @ParameterizedTest
+    @CsvSource({"0, 5", "1, 1", "2, 0", "3, 0", "4, 0", "5, 1"})
+    void theLedgerMayChangeItsValidatorsOneVersionEarlyOrLate(int firstOfNew, int flaws) throws Exception {
+        LoneValidator old = new LoneValidator(Town.FIRST.laptop().key(CLINIC, "node"));
+        LoneValidator next = new LoneValidator(Town.FIRST.laptop().key(INSURER, "node"));
+        LaptopEpoch first = LaptopEpoch.first(Town.FIRST.laptop(), old.chain());
+        LaptopLane lane = new LaptopLane(first, 0).enter(first.amend().agreed());
+        lane.enter(lane.epoch().amend().onChain(next.chain()).agreed());
+        lane.enter(lane.epoch().amend().agreed()).enter(lane.epoch().amend().agreed());
+        Path pack = directory.resolve("proven.zip");
+        try (PackWriter writer = new PackWriter(pack, LaptopConsortium.LANES)) {
+            writer.openProofs();
+            for (int other = 1; other < LaptopConsortium.LANES; other++) {
+                commit(writer, other, first.laptop().genesis(other), firstOfNew == 0 ? next : old, other);
+            }
+            for (int at = 0; at < lane.transactions().size(); at++) {
+                commit(writer, 0, lane.transactions().get(at), at < firstOfNew ? old : next, 10 + at);
+            }
+            writer.finish(CanonicalJson.bytes(first.consortium().tree()));
+        }
+
+        Answer ours = OurVerifier.judge(pack);
+
+        assertThat(independent.judge(pack)).isEqualTo(ours);
+        assertThat(ours.lines())
+                .contains("ledger lone: 8 valid blocks, signed by more than two thirds of the validators of their time")
+                .filteredOn(line -> line.startsWith(" "))
+                .hasSize(flaws)
+                .allMatch(line -> line.contains("proof-validators, "));
+    }
+
+    private static void commit(PackWriter writer, int lane, Transaction tx, LoneValidator validator, long height)
+            throws IOException {
+        TransactionProof proof = LoneValidator.proof(height, tx);
+        writer.add(lane, tx);
+        writer.add(lane, proof);
+        writer.add(validator.commit(proof));
+    }
+
+    /** Sealed, so that it is the readers of amendments and numbers that must agree, and not those of signatures. */
+    @Test
+    void bothReadEachSpoiltValueAlike() throws Exception {
+        Town town = new Town().second();
+        Header handover = Town.SECOND.handover(town.opening, HOSPITAL_A, CLINIC, HOSPITAL_A, INSURER);
+        Batch epoch = town.first.batch(
+                List.of(),
+                List.of(),
+                List.of(),
+                Town.SECOND.amend().reaching(CLINIC).agreed());
+        Batch numbered = town.lane.batch(Town.SECOND.endorsed(handover));
+        spoil(
+                town.first,
+                epoch,
+                "\"v\":2",
+                "\"v\":1",
+                "\"v\":1",
+                "\"v\":2",
+                "\"handover\",",
+                "1,",
+                "\"handover\",",
+                "\"z\",");
+        spoil(town.first, epoch, "[\"clinic\",\"https", "[\"C\",\"https", "\"ledger\":null", "\"ledger\":1");
+        spoil(town.first, epoch, "\"lanes\":4", "\"lanes\":5", "\"lanes\":4", "\"lanes\":0", "3 of (", "3 of  (");
+        spoil(town.first, epoch, "\"embedded\"", "\"other\"", "\"forms\":", "\"more\":[],\"forms\":");
+        spoil(
+                town.lane,
+                numbered,
+                "\"v\":2",
+                "\"v\":1",
+                "\"history\":true",
+                "\"history\":1",
+                "\"numbers\":[[2",
+                "\"numbers\":[[1");
+        spoil(
+                town.lane,
+                numbered,
+                "\"numbers\":[",
+                "\"numbers\":[[1,null],",
+                "[\"clinic\",\"hospital-a\",\"insurer\"]",
+                "[]");
+
+        assertThat(bothSay(town.pack(), Exit.NO))
+                .filteredOn(line -> line.startsWith(" "))
+                .hasSize(16);
+    }
+
+    /** Adds a transaction for each pair of a text and what takes its place. */
+    private static void spoil(LaptopLane lane, Batch batch, String... pairs) {
+        for (int i = 0; i < pairs.length; i += 2) {
+            String text = CanonicalJson.text(batch.tree());
+            assertThat(text).contains(pairs[i]);
+            byte[] json =
+                    text.replaceFirst(Pattern.quote(pairs[i]), pairs[i + 1]).getBytes(StandardCharsets.UTF_8);
+            Map<String, Object> metadata = new HashMap<>();
+            ((Map<?, ?>) StrictJson.read(json, JsonLimits.BODY))
+                    .forEach((key, value) -> metadata.put((String) key, value));
+            lane.add(lane.sealed(metadata));
+        }
+    }
+
+    private static Map<String, Object> tree(PackFiles files) throws IOException {
+        try (Pack pack = Pack.open(files.write(directory.resolve("json.zip")))) {
+            return new PackAudit(pack, Ed25519.preferred(), Optional.empty())
+                    .run(Optional.empty(), () -> {})
+                    .tree();
+        }
+    }
+
+    private static List<String> bothSay(PackFiles files, int exit) throws Exception {
+        Path pack = files.write(directory.resolve("pack.zip"));
+        Answer ours = OurVerifier.judge(pack, trusted);
+        assertThat(ours.exit()).as(String.join("\n", ours.lines())).isEqualTo(exit);
+        assertThat(independent.judge(pack, trusted)).isEqualTo(ours);
+        return ours.lines();
+    }
+}

@@ -1,0 +1,173 @@
+package health.countersign.app.proof;
+
+import static health.countersign.app.proof.Town.FIRST;
+import static health.countersign.app.proof.Town.PHARMACY;
+import static health.countersign.app.proof.Town.SECOND;
+import static health.countersign.app.proof.Town.THIRD;
+import static health.countersign.ledger.LaptopConsortium.BILLING;
+import static health.countersign.ledger.LaptopConsortium.CLINIC;
+import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
+import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
+import static health.countersign.ledger.LaptopConsortium.INSURER;
+
+import health.countersign.domain.Amendment;
+import health.countersign.domain.Batch;
+import health.countersign.domain.CardNumber;
+import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Organization;
+import health.countersign.ledger.LaptopEpoch;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** What members that seal anything could do around an amendment, and the codes of all flaws that follow. */
+record EpochTampering(String name, List<String> codes, Consumer<Town> forge) {
+    static Stream<EpochTampering> all() {
+        return Stream.of(signatures(), forms(), epochs(), changes(), handovers())
+                .flatMap(List::stream);
+    }
+
+    private static List<EpochTampering> signatures() {
+        Amendment renewal = SECOND.accepted(SECOND.amend().renewing(CLINIC).unsigned(), CLINIC);
+        Amendment byMost = SECOND.signed(renewal, BILLING, HOSPITAL_A, INSURER);
+        Amendment stolen = byMost.and(List.of(LaptopEpoch.signature(renewal, CLINIC, SECOND.key(CLINIC, "approval"))));
+        Amendment expulsion = SECOND.amend().without(HOSPITAL_B).unsigned();
+        Amendment joining = SECOND.amend().joining(PHARMACY, "medical").unsigned();
+        Amendment first = FIRST.signed(FIRST.amend().unsigned(), BILLING, CLINIC, HOSPITAL_A, INSURER);
+        return List.of(
+                of("a first amendment without everybody", town -> town.first.enter(first), "amendment"),
+                third("a stolen key replaces itself", stolen, "amendment"),
+                third("a lost recovery key, and all others", SECOND.signed(byMost, HOSPITAL_B)),
+                third("an expulsion by a majority", SECOND.signed(expulsion, BILLING, CLINIC, INSURER)),
+                third("an expulsion by two", SECOND.signed(expulsion, BILLING, CLINIC), "amendment"),
+                third("a member that was not asked", SECOND.signed(joining, BILLING, CLINIC, INSURER), "amendment"));
+    }
+
+    private static List<EpochTampering> forms() {
+        Organization clinic = FIRST.epoch().everMember(CLINIC).orElseThrow();
+        Amendment oldKeys = THIRD.amend().with(clinic).agreed();
+        Amendment oldId = THIRD.amend().joining(HOSPITAL_B, "medical").agreed();
+        Amendment more = FIRST.amend().sealing("any(clinic)").agreed();
+        return List.of(
+                of("a first amendment that changes something", town -> town.first.enter(more), "amendment"),
+                of(
+                        "a first amendment that removes",
+                        town -> town.first.enter(FIRST.amend().without(CLINIC).agreed())),
+                of(
+                        "keys that were replaced come back",
+                        town -> town.third().first.enter(oldKeys),
+                        "amendment"),
+                of("an id comes back", town -> town.third().first.enter(oldId), "amendment"),
+                third("an amendment twice", SECOND.amendment(), "amendment"),
+                third("a form is switched off", SECOND.amend().forms("numbers").agreed(), "amendment"),
+                third("another's address", SECOND.amend().reaching(CLINIC).agreed(), "amendment"),
+                third(
+                        "an unknown form",
+                        SECOND.amend().forms("groups", "handover", "numbers").agreed(),
+                        "unknown-form"));
+    }
+
+    private static List<EpochTampering> epochs() {
+        Amendment rival = SECOND.amend().renewing(BILLING).agreed();
+        return List.of(
+                of(
+                        "a lane before lane 0",
+                        town -> town.lane.enter(SECOND.amendment(), THIRD.amendment()),
+                        "epoch-early"),
+                of(
+                        "two amendments at once",
+                        town -> {
+                            town.second().first.enter(THIRD.amendment());
+                            town.lane.enter(rival);
+                        },
+                        "amendment"),
+                of(
+                        "an epoch with a change in it",
+                        town -> {
+                            town.first.enter(SECOND.amendment());
+                            List<EndorsedChange> change = List.of(town.addition(FIRST, CLINIC));
+                            town.lane.add(town.lane.batch(change, List.of(), List.of(), SECOND.amendment()));
+                        },
+                        "limits"),
+                of(
+                        "the old lock",
+                        town -> town.second()
+                                .first
+                                .add(town.first.sealed(epoch(town).tree())),
+                        "lock"),
+                of("recovery keys", town -> town.second().first.add(SECOND.recover(SECOND.draft(epoch(town))))),
+                of("a later format", town -> town.second().lane.add(town.lane.sealed(Map.of("v", 3L))), "unknown-form"),
+                of("the same in version 1", town -> town.lane.add(town.lane.sealed(Map.of("v", 3L))), "metadata"));
+    }
+
+    private static List<EpochTampering> changes() {
+        return List.of(
+                inThird("an author's old key", town -> town.addition(SECOND, CLINIC), "author-signature"),
+                inThird("approvals with old keys", town -> town.addition(SECOND, HOSPITAL_A), "answers"),
+                inThird("an author that has left", town -> town.addition(SECOND, HOSPITAL_B), "author"),
+                inThird("a new member on an old card", town -> town.addition(THIRD, PHARMACY), "author"),
+                of("a header ahead of its lane", town -> town.lane.add(town.addition(SECOND, CLINIC)), "consortium"),
+                of(
+                        "seals with old keys",
+                        town -> {
+                            Batch batch = town.third().lane.batch(town.addition(THIRD, CLINIC));
+                            town.lane.add(SECOND.seal(SECOND.draft(batch)));
+                        },
+                        "fulfillment"),
+                of("no numbers", town -> numbered(town.second(), List.of()), "numbers"),
+                of("a number twice", town -> numbered(town.second(), List.of(CardNumber.FIRST)), "numbers"),
+                of("numbers in version 1", town -> numbered(town, List.of(CardNumber.FIRST)), "metadata"));
+    }
+
+    private static List<EpochTampering> handovers() {
+        return List.of(
+                of("a handover in version 1", town -> town.lane.add(handover(town, FIRST)), "metadata"),
+                of(
+                        "a handover that is not switched on",
+                        town -> {
+                            Amendment only = FIRST.amend().forms("numbers").agreed();
+                            town.first.enter(only);
+                            town.lane.enter(only).add(handover(town, FIRST));
+                        },
+                        "parties"),
+                of(
+                        "two handovers at once",
+                        town -> town.second().lane.add(handover(town, SECOND), handover(town, SECOND)),
+                        "bases"),
+                of(
+                        "the old parties after a handover",
+                        town -> town.second().lane.add(handover(town, SECOND), town.addition(SECOND, CLINIC)),
+                        "parties"));
+    }
+
+    private static EndorsedChange handover(Town town, LaptopEpoch epoch) {
+        return epoch.endorsed(epoch.handover(town.opening, HOSPITAL_A, CLINIC, HOSPITAL_B, INSURER));
+    }
+
+    private static void numbered(Town town, List<CardNumber> numbers) {
+        town.lane.add(town.lane.batch(List.of(town.addition(FIRST, CLINIC)), List.of(), numbers, null));
+    }
+
+    private static Batch epoch(Town town) {
+        return town.first.batch(List.of(), List.of(), List.of(), THIRD.amendment());
+    }
+
+    private static EpochTampering third(String name, Amendment amendment, String... codes) {
+        return of(name, town -> town.second().first.enter(amendment), codes);
+    }
+
+    private static EpochTampering inThird(String name, Function<Town, EndorsedChange> change, String code) {
+        return of(name, town -> town.third().lane.add(change.apply(town)), code);
+    }
+
+    private static EpochTampering of(String name, Consumer<Town> forge, String... codes) {
+        return new EpochTampering(name, List.of(codes), forge);
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}
