@@ -86,6 +86,13 @@
     </dependency>
     <dependency>
       <groupId>health.countersign</groupId>
+      <artifactId>countersign-ledger</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
       <artifactId>countersign-processes</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -1,6 +1,8 @@
-// What the members agreed: whose keys count, and who must approve and seal. All that a later form of the consortium
-// document changes is in here.
-import { canonical, digest, isSigned, statement } from './hashes.js';
+// What the members agreed: whose keys count, and who must approve and seal, in one version of the consortium.
+import { counts, fingerprintOf } from './amendment.js';
+import { base58, canonical, digest, isSigned, statement } from './hashes.js';
+
+const KNOWN_FORMS = ['handover', 'numbers'];
 
 /** A policy such as `all(role:insurance, any(role:medical))` over these parties; it fails if they cannot satisfy it. */
 function resolve(text, parties, author) {
@@ -35,8 +37,8 @@ const satisfies = (signers, policy) => (typeof policy === 'string' ? signers.inc
   : policy.of.filter((part) => satisfies(signers, part)).length >= policy.need);
 
 export class Agreement {
-  /** The agreement in a consortium file; it fails if not every member signed all of it. */
-  static async of(file) {
+  /** The latest agreement; it fails if not every founder signed all of the file, or if an amendment does not count. */
+  static async of(file, amendments) {
     const { document, signatures, lanes, annexSignatures, ledger } = file;
     const fingerprint = digest('consortium', document);
     const annex = { v: ledger ? 2 : 1, document: fingerprint, lanes, ...(ledger ? { ledger } : {}) };
@@ -46,13 +48,33 @@ export class Agreement {
         if (!by.has(id) || !await isSigned(keys.approval, by.get(id), signed)) throw new Error(`${id} did not sign the consortium file`);
       }
     }
-    return new Agreement(document, lanes, fingerprint);
+    let agreement = new Agreement({ document, ledger, forms: [] }, lanes, []);
+    for (const amendment of amendments) {
+      if (!await counts(agreement, amendment)) throw new Error(`The members did not agree on version ${agreement.all.length + 1}`);
+      if (!amendment.forms.every((form) => KNOWN_FORMS.includes(form))) throw new Error('The consortium uses a form that this page does not know');
+      agreement = new Agreement(amendment, lanes, agreement.all);
+    }
+    return agreement;
   }
 
-  constructor(document, lanes, fingerprint) {
-    Object.assign(this, { document, lanes, fingerprint });
+  constructor(terms, lanes, earlier) {
+    const { document, ledger, forms } = terms;
+    Object.assign(this, { document, ledger, forms, lanes });
+    /** The versions from the founding up to this one. */
+    this.all = [...earlier, this];
+    /** By which it came; the founders have none. */
+    this.amendment = earlier.length ? terms : undefined;
+    this.fingerprint = earlier.length ? fingerprintOf(terms) : digest('consortium', document);
     this.members = new Map(document.organizations.map((each) => [each.id, each]));
   }
+
+  /** This version or an earlier one, as a batch or a header names it. */
+  at(version) { return this.all.find((each) => canonical(each.document.version) === canonical(version)); }
+
+  /** Whether a card of these parties names an organization: one that lists none has the founders, for ever. */
+  names(parties, organization) { return parties ? parties.includes(organization) : this.all[0].members.has(organization); }
+
+  reads(organization, section) { return this.#has(organization, this.document.sections[section]?.readers ?? []); }
 
   #has(organization, roles) { return this.members.get(organization)?.roles.some((role) => roles.includes(role)) ?? false; }
 
@@ -61,16 +83,21 @@ export class Agreement {
     return isSigned(this.members.get(organization).keys.approval, signature, statement(kind, tree));
   }
 
-  /** Whether a member signed a refusal, which may have come late. */
+  /** Whether a member signed a refusal that came late, and so does not tell of which version its change is. */
   async refuses(change, organization, reasons, signature) {
-    const said = { v: 1, consortium: this.document.version, change, organization, reasons };
-    return this.members.has(organization) && this.#signs(organization, signature, 'refusal', said);
+    const over = ({ document }) => this.#signs(organization, signature, 'refusal', { v: 1, consortium: document.version, change, organization, reasons });
+    return this.members.has(organization) && (await Promise.all(this.all.map(over))).includes(true);
+  }
+
+  #mayHandOver({ card, section, touches }) {
+    const key = digest('touch', [card, 'card']).slice(0, 32);
+    return this.forms.includes('handover') && section === 'identity' && touches.some(([touched, base]) => touched === key && base !== null);
   }
 
   /** Whether the author of a change signed it and may write it, who approved it, and whether they are enough. */
   async judge(id, { header, signature, approvals, refusals }) {
     const terms = this.document.sections[header.section];
-    const parties = [...this.members.values()].filter((each) => !header.parties || header.parties.includes(each.id));
+    const parties = [...this.members.values()].filter((each) => this.names(header.parties, each.id));
     const isParty = (organization) => parties.some((each) => each.id === organization);
     const author = isParty(header.author) && this.#has(header.author, terms.writers) && await this.#signs(header.author, signature, 'proposal', header);
     const heard = new Set([header.author]);
@@ -80,7 +107,7 @@ export class Agreement {
       return first && this.#signs(organization, by, kind, { v: 1, consortium: header.consortium, change: id, organization, ...said });
     };
     const approved = [];
-    let honest = canonical(header.consortium) === canonical(this.document.version) && header.policy === terms.policy;
+    let honest = this.at(header.consortium) !== undefined && header.policy === terms.policy && (!header.handover || this.#mayHandOver(header));
     for (const [organization, basis, remarks, by] of approvals) {
       const fits = basis === (this.#has(organization, terms.readers) ? 'content' : 'header');
       if (fits && await answers(organization, by, 'approval', { basis, remarks })) approved.push(organization);
@@ -92,16 +119,31 @@ export class Agreement {
     return { author, approved, enough: honest && satisfies(approved, policy) && !satisfies(strangers, policy) };
   }
 
+  #sealPolicy() { return resolve(this.document.seal, [...this.members.values()]); }
+
+  maySeal(organizations) { return satisfies(organizations, this.#sealPolicy()); }
+
+  /** What the output of a transaction must be, apart from its `uri`: docs/proof.md, "A lane". */
+  get lock() {
+    const keys = [];
+    const threshold = (need, subconditions) => ({ type: 'threshold-sha-256', threshold: need, subconditions });
+    const compile = (policy, use) => {
+      if (typeof policy !== 'string') return threshold(policy.need, policy.of.map((part) => compile(part, use)));
+      keys.push(base58(this.members.get(policy).keys[use]));
+      return { type: 'ed25519-sha-256', public_key: keys.at(-1) };
+    };
+    return { details: threshold(1, ['seal', 'recovery'].map((use) => compile(this.#sealPolicy(), use))), keys };
+  }
+
   /** Who sealed a message: as many as must, all with their usual keys or all with those for emergencies, or nobody. */
   async sealers(signatures, message) {
-    const policy = resolve(this.document.seal, [...this.members.values()]);
     for (const use of ['seal', 'recovery']) {
       const owners = new Map([...this.members.values()].map((each) => [each.keys[use], each.id]));
       const valid = [];
       for (const [key, signature] of signatures) {
         if (owners.has(key) && await isSigned(key, signature, message)) valid.push(owners.get(key));
       }
-      if (satisfies(valid, policy)) return valid;
+      if (this.maySeal(valid)) return valid;
     }
     return [];
   }

@@ -2,7 +2,7 @@
 
 import { Access } from './access.js';
 import { claimsPart } from './claims.js';
-import { Consortium } from './consortium.js';
+import { charter, Consortium } from './consortium.js';
 import { el } from './element.js';
 import { askReason } from './emergency.js';
 import { findPart } from './find.js';
@@ -151,7 +151,7 @@ async function begin() {
     return;
   }
   const server = new Server(access);
-  new Page(access, server, new Consortium(await server.ask('/v1/consortium')), settings.organization);
+  new Page(access, server, new Consortium(...await charter((path) => server.ask(path))), settings.organization);
 }
 
 addEventListener('hashchange', () => { if (location.hash.includes('token=')) location.reload(); });

@@ -1,10 +1,20 @@
 // Who the organizations are, and what each may read and write, as they agreed on it.
 
+/** The founders' file and the amendments since, as a service tells them; one that has no such route has none. */
+export const charter = (ask) => Promise.all([
+  ask('/v1/consortium'),
+  ask('/v1/consortium/amendments').then(({ amendments }) => amendments, (problem) => {
+    if (problem.status === 404) return [];
+    throw problem;
+  }),
+]);
+
 export class Consortium {
-  /** @param file as `/v1/consortium` has it */
-  constructor(file) {
-    this.document = file.document;
-    this.organizations = new Map(this.document.organizations.map((each) => [each.id, each]));
+  constructor(file, amendments) {
+    const documents = [file, ...amendments].map((each) => each.document);
+    this.document = documents.at(-1);
+    /** Also those that have left: what they wrote stays. */
+    this.organizations = new Map(documents.flatMap((document) => document.organizations).map((each) => [each.id, each]));
   }
 
   name(id) { return this.organizations.get(id)?.name ?? id; }
@@ -16,7 +26,7 @@ export class Consortium {
   writes(id, section) { return this.#may('writers', id, section); }
 
   #may(what, id, section) {
-    const roles = this.organizations.get(id)?.roles ?? [];
+    const roles = this.document.organizations.find((each) => each.id === id)?.roles ?? [];
     return (this.document.sections[section]?.[what] ?? []).some((role) => roles.includes(role));
   }
 }

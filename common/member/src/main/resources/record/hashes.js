@@ -12,6 +12,14 @@ export const bytes = (text) => {
   return array;
 };
 
+/** From base64url to what the ledger writes keys in. */
+export const base58 = (text) => {
+  const key = bytes(text);
+  let digits = '';
+  for (let rest = BigInt(`0x${hex(key)}`); rest; rest /= 58n) digits = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz'[rest % 58n] + digits;
+  return digits.padStart(digits.length + key.findIndex(Boolean), '1');
+};
+
 const join = (...parts) => {
   const whole = new Uint8Array(parts.reduce((length, part) => length + part.length, 0));
   parts.reduce((at, part) => { whole.set(part, at); return at + part.length; }, 0);

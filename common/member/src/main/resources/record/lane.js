@@ -1,7 +1,9 @@
 // A lane of the ledger from its first transaction on, and which of its changes stand: docs/proof.md, "How to verify".
+import { counts, fingerprintOf } from './amendment.js';
 import { canonical, digest, laneOf, sha3Hex } from './hashes.js';
 import { read } from './transaction.js';
 
+const FORMAT = 2;
 const MOST_CHANGES = 500;
 const MOST_BYTES = 256 * 1024;
 
@@ -11,15 +13,22 @@ export class Lane {
   /** The change that touched each key of each card last. */
   #versions = new Map();
   #parties = new Map();
+  /** The number that the next change of each card gets. */
+  #numbers = new Map();
+  #latest;
 
-  constructor(agreement, number) {
+  /** @param latest the agreement that lane 0 has come to */
+  constructor(latest, number) {
     /** How many transactions came after the first. */
     this.length = 0;
-    /** Changes that stand, by id, in their order: `{card, section, author}`. */
+    /** Changes that stand, by id, in their order: `{header, agreement}`. */
     this.standing = new Map();
     /** What is on the ledger and counts for nothing: `{transaction, change}`, or no change if it is all of them. */
     this.faults = [];
-    Object.assign(this, { agreement, number });
+    /** What holds for the next transaction. */
+    [this.agreement] = latest.all;
+    this.number = number;
+    this.#latest = latest;
   }
 
   /** The id of the last transaction: another organization that has read as far has the same. */
@@ -37,21 +46,49 @@ export class Lane {
     if (fulfills?.transaction_id !== this.#head || fulfills.output_index !== 0) throw new Error('A transaction of the lane is missing');
     this.#head = id;
     this.length++;
-    const { sealed, changes } = await read(transaction, this.agreement);
-    const right = sealed.length && canonical(outputs) === this.#lock && batch.lane === this.number && batch.seq === this.length
-      && canonical(batch.consortium) === canonical(this.agreement.document.version) && changes.size === batch.changes.length
-      && changes.size <= MOST_CHANGES && new TextEncoder().encode(canonical(batch)).length <= MOST_BYTES
-      && (await Promise.all(batch.refused.map((refusal) => this.agreement.refuses(...refusal)))).every(Boolean);
-    if (!right) {
-      this.faults.push({ transaction: id });
-      return;
-    }
+    if (this.agreement.amendment && batch?.v > FORMAT) throw new Error('The lane has a form that this page does not know');
+    const { sealed, changes } = Array.isArray(batch?.changes) ? await read(transaction, this.agreement) : { sealed: [] };
+    const right = sealed.length > 0 && await this.#isNext(batch, changes);
+    if (sealed.length && batch.amendment) {
+      if (!await this.#enter(batch.amendment, outputs) || !right) this.faults.push({ transaction: id });
+    } else if (right && canonical(outputs) === this.#lock) await this.#takeChanges(id, changes);
+    else this.faults.push({ transaction: id });
+  }
+
+  async #isNext(batch, changes) {
+    const { agreement } = this;
+    const numbered = agreement.forms.includes('numbers') && changes.size > 0;
+    return batch.lane === this.number && batch.seq === this.length && canonical(batch.consortium) === canonical(agreement.document.version)
+      && batch.v === (numbered || batch.amendment ? FORMAT : 1) && batch.numbers?.length === (numbered ? changes.size : undefined)
+      && (batch.amendment ? !changes.size && !batch.refused.length : changes.size > 0)
+      && (agreement.amendment !== undefined || batch.changes.every(({ header }) => !header.handover))
+      && changes.size === batch.changes.length && changes.size <= MOST_CHANGES && new TextEncoder().encode(canonical(batch)).length <= MOST_BYTES
+      && (await Promise.all(batch.refused.map((refusal) => agreement.refuses(...refusal)))).every(Boolean);
+  }
+
+  /** Whether the lane goes on in the next version. Amendment and lock decide, whatever else is wrong with an epoch. */
+  async #enter(amendment, outputs) {
+    if (!await counts(this.agreement, amendment)) return false;
+    const next = this.#latest.all[this.agreement.all.length];
+    const isNext = next?.fingerprint === fingerprintOf(amendment);
+    if (!next || (!isNext && this.number === 0)) throw new Error('The lane has an amendment that the service does not name');
+    const { details, keys } = next.lock;
+    if (!isNext || canonical(outputs[0].condition.details) !== canonical(details)) return false;
+    this.agreement = next;
+    this.#lock = canonical([{ amount: '1', public_keys: keys, condition: { details, uri: outputs[0].condition.uri } }]);
+    return true;
+  }
+
+  async #takeChanges(transaction, changes) {
     const enough = await Promise.all([...changes].map(([change, said]) => this.#isAgreed(change, said)));
-    [...changes].forEach(([change, { header }], at) => {
-      if (enough[at] && this.#continues(change, header)) this.#apply(change, header);
-      else this.faults.push({ transaction: id, change });
+    [...changes].forEach(([change, { header, number }], at) => {
+      const isDue = !number || canonical(number) === canonical(this.#due(header.card));
+      if (enough[at] && isDue && this.#continues(change, header)) this.#apply(change, header);
+      else this.faults.push({ transaction, change });
     });
   }
+
+  #due(card) { return this.#numbers.get(card) ?? [1, null]; }
 
   async #isAgreed(id, change) {
     try {
@@ -74,9 +111,11 @@ export class Lane {
       && (begins(`keys|${section}`) || this.#version(card, key(`keys|${section}`)) !== null);
   }
 
-  #apply(id, { card, section, author, parties, touches }) {
-    this.standing.set(id, { card, section, author });
+  #apply(id, header) {
+    const { card, parties, touches, handover } = header;
+    this.standing.set(id, { header, agreement: this.agreement });
+    this.#numbers.set(card, [this.#due(card)[0] + 1, id]);
     touches.forEach(([key]) => this.#versions.set(`${card} ${key}`, id));
-    if (!this.#parties.has(card)) this.#parties.set(card, parties);
+    this.#parties.set(card, handover?.parties ?? parties);
   }
 }

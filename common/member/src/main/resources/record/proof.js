@@ -47,39 +47,56 @@ export const checkEntry = (entry, view) => check(words.check, async () => {
 
 const gap = (view) => ({ entry, section, author }) => el('li', {}, [entry, words.sections[section], view.consortium.name(author)].filter(Boolean).join(', '));
 
-/** Whether the service hides an entry: only the whole lane of the ledger can tell. */
-const checkMissing = (view) => check(words.checkMissing, async (progress) => {
+/** What was found to be missing on these cards. */
+function missing(found, view) {
+  const [hidden, newer, wrong, faults] = ['hidden', 'newer', 'wrong', 'faults'].map((kind) => found.flatMap((each) => each[kind]));
+  const [gaps, closed] = ['gaps', 'closed'].map((kind) => found.reduce((sum, each) => sum + (each[kind] ?? 0), 0));
+  const lacks = hidden.length + gaps;
+  return [
+    lacks && [verdict(false, words.missing(lacks)), el('ul', {}, hidden.map(gap(view)), gaps > 0 && el('li', {}, words.withheld(gaps)))],
+    wrong.length && [verdict(false, words.neverCounted(wrong.length)), el('ul', {}, wrong.map((each) => el('li', {}, view.record.title(each))))],
+    !lacks && !wrong.length && verdict(true, words.nothingMissing),
+    newer.length && el('p', { class: 'notice' }, words.newer(newer.length), ' ', button(words.reload, () => view.refresh())),
+    closed && quiet(words.notShared(closed)),
+    faults.length && quiet(words.faults(faults.length)),
+  ].flat().filter(Boolean);
+}
+
+const heads = (text, found) => quiet(text, ' ', el('code', {}, [...new Set(found.map((each) => each.head))].join(' ')));
+
+/** Whether the service hides an entry of cards whose changes have no numbers: only the whole lane of the ledger can tell. */
+const checkMissing = (cards, view) => check(words.checkMissing, async (progress) => {
   const { complete } = await checker();
   const found = [];
-  for (const card of view.record.cards) found.push(await complete(card, asker(view), (read) => progress(read)));
-  const [hidden, newer, wrong, faults] = ['hidden', 'newer', 'wrong', 'faults'].map((kind) => found.flatMap((each) => each[kind]));
-  return [
-    hidden.length && [verdict(false, words.missing(hidden.length)), el('ul', {}, hidden.map(gap(view)))],
-    wrong.length && [verdict(false, words.neverCounted(wrong.length)), el('ul', {}, wrong.map((each) => el('li', {}, view.record.title(each))))],
-    !hidden.length && !wrong.length && verdict(true, words.nothingMissing),
-    newer.length && el('p', { class: 'notice' }, words.newer(newer.length), ' ', button(words.reload, () => view.refresh())),
-    faults.length && quiet(words.faults(faults.length)),
-    quiet(words.head, ' ', el('code', {}, [...new Set(found.map((each) => each.head))].join(' '))),
-  ].flat().filter(Boolean);
+  for (const card of cards) found.push(await complete(card, asker(view), (read) => progress(read)));
+  return [...missing(found, view), heads(words.head, found)];
 });
 
 /** What a good result does not tell: others' cards are on the lane, too, so patients do not read it. */
-const unknown = (view, mark) => el('details', {}, el('summary', {}, words.unseen),
-  quiet(view.isPatient ? words.unseenByPatients : words.unseenYet), !view.isPatient && checkMissing(view),
-  quiet(words.elsewhere, ' ', el('code', {}, mark)));
+const unknown = (view, numbered, others, marks) => el('details', {}, el('summary', {}, others.length ? words.unseen : words.unseenNewest),
+  others.length > 0 && [quiet(view.isPatient ? words.unseenByPatients : words.unseenYet), !view.isPatient && checkMissing(others, view)],
+  numbered.length > 0 && heads(words.lastChange, numbered),
+  quiet(words.elsewhere, ' ', el('code', {}, marks[0])),
+  marks.length > 1 && quiet(words.amended(marks.length), ' ', el('code', {}, marks.at(-1))));
 
 /** All entries of all cards, and what that does not tell. */
 export const checkRecord = (view) => check(words.checkAll, async (progress) => {
-  const { verifyAll, fingerprint } = await checker();
+  const { verifyAll, fingerprints } = await checker();
   const { cards, entries } = view.record;
-  const results = [];
-  for (const { card } of cards) {
-    results.push(...await verifyAll(card, entries.filter((each) => each.card === card), asker(view), (done) => progress(results.length + done, entries.length)));
+  const [results, numbered, others] = [[], [], []];
+  for (const card of cards) {
+    const found = await verifyAll(card, entries.filter((each) => each.card === card.card), asker(view), (done) => progress(results.length + done, entries.length));
+    results.push(...found.checked);
+    if (found.missing) numbered.push(found.missing);
+    else others.push(card);
   }
   const wrong = results.filter(({ steps }) => !isRight(steps));
+  // That nothing is missing is said only if it is known of all cards.
+  const tells = !others.length || numbered.some((each) => each.gaps || each.hidden.length);
   return [
     verdict(!wrong.length, wrong.length ? words.someWrong(wrong.length, results.length) : words.allRight(results.length)),
     wrong.length ? el('ul', {}, wrong.map(({ entry, steps }) => el('li', {}, el('strong', {}, view.record.title(entry)), shown(steps, view.consortium)))) : null,
-    unknown(view, await fingerprint(asker(view))),
+    ...tells ? missing(numbered, view) : [],
+    unknown(view, numbered, others, await fingerprints(asker(view))),
   ].filter(Boolean);
 }, view.record.entries.length <= SHORT);

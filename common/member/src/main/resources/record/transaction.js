@@ -21,7 +21,7 @@ function signatures(der) {
   return found;
 }
 
-/** Who sealed a transaction as the next of its lane, and its changes by their ids; both are empty if it is not whole. */
+/** Who sealed a transaction by this agreement, and its changes by their ids; both are empty if it is not whole. */
 export async function read(transaction, agreement) {
   const { id, inputs: [input], metadata: batch, asset, operation } = transaction;
   const body = (fulfillment) => canonical({ ...transaction, id: null, inputs: [{ ...input, fulfillment }] });
@@ -32,6 +32,6 @@ export async function read(transaction, agreement) {
   return {
     lane: batch.lane,
     sealed: await agreement.sealers(signatures(bytes(input.fulfillment)), sha3(body(null) + parent + output)),
-    changes: new Map(batch.changes.map((change) => [digest('change', change.header), change])),
+    changes: new Map(batch.changes.map((change, at) => [digest('change', change.header), { ...change, place: [batch.seq, at], number: batch.numbers?.[at] }])),
   };
 }

@@ -1,17 +1,19 @@
 // Checks what a service says of a record against what was signed, without believing the service. It needs no page:
 // `ask(path)` gets JSON from the service and fails if there is none.
 import { Agreement } from './agreement.js';
+import { charter } from './consortium.js';
 import { bytes, canonical, commitment, laneOf, requireEd25519 } from './hashes.js';
 import { Lane } from './lane.js';
+import { byNumbers } from './numbers.js';
 import { read } from './transaction.js';
 
 const agreed = async (ask) => {
   await requireEd25519();
-  return Agreement.of(await ask('/v1/consortium'));
+  return Agreement.of(...await charter(ask));
 };
 
-/** What to compare with the page of another organization, or with a member's `consortium.json`. */
-export const fingerprint = async (ask) => (await agreed(ask)).fingerprint;
+/** What to compare with the page of another organization, or with `countersign verify`: of the founders' document and of each amendment. */
+export const fingerprints = async (ask) => (await agreed(ask)).all.map((each) => each.fingerprint);
 
 /** Whatever a service sends that cannot be read proves nothing. */
 const or = async (nothing, reading) => {
@@ -33,18 +35,24 @@ function entries(leaves, header) {
 
 const FAILED = { header: {}, entries: new Map(), author: false, approved: [], enough: false, sealed: [] };
 
-/** The changes of a proof by their ids, each with what is proven of it. */
-async function proven(card, proof, agreement) {
+/** The changes of a proof by their ids, each with what is proven of it by the version that its batch names. */
+async function proven(card, proof, latest) {
   const transactions = new Map();
-  for (const each of proof.transactions) transactions.set(each.id, await or(undefined, () => read(each, agreement)));
+  for (const each of proof.transactions) {
+    transactions.set(each.id, await or(undefined, async () => {
+      const agreement = latest.at(each.metadata.consortium);
+      return each.metadata.amendment ? undefined : { agreement, ...await read(each, agreement) };
+    }));
+  }
   const changes = new Map();
   for (const { change: id, transaction, leaves } of proof.changes) {
     changes.set(id, await or(FAILED, async () => {
-      const { lane, sealed, changes: batch } = transactions.get(transaction);
+      const { agreement, lane, sealed, changes: batch } = transactions.get(transaction);
       const change = batch.get(id);
-      const { header } = change;
+      const { header, place, number } = change;
       if (header.card !== card || lane !== laneOf(card, agreement.lanes.length)) return FAILED;
-      return { header, sealed, entries: entries(leaves, header), ...await agreement.judge(id, change) };
+      if (agreement.forms.includes('numbers') !== (number !== undefined)) return FAILED;
+      return { header, agreement, place, number, sealed, entries: entries(leaves, header), ...await agreement.judge(id, change) };
     }));
   }
   return changes;
@@ -84,39 +92,75 @@ async function record(card, ask, agreement, tell) {
   return all;
 }
 
-/**
- * The same for many entries of a card.
- *
- * @param progress is told how many entries are checked
- * @return `{entry, steps}` for each, in their order
- */
-export async function verifyAll(card, all, ask, progress = () => {}) {
-  const changes = await record(card, ask, await agreed(ask), (some) => progress(all.filter((entry) => some.has(entry.version)).length));
-  return all.map((entry) => ({ entry, steps: steps(entry, changes.get(entry.version) ?? FAILED) }));
-}
-
 const shownIn = ({ sections }) => new Map(Object.values(sections).flatMap((section) => section.entries).map((entry) => [`${entry.type}/${entry.id}`, entry]));
 
-/** The latest changes of each entry of a card that should be shown, and those that the service does not open. */
-function expected({ card, sections }, lane, opened) {
+/**
+ * Whether an organization was given the content of a change: it was a party and read the section then, or a handover
+ * since has given it the history. Who the patient is, every handover gives.
+ */
+function isOwed(organization, { header, agreement }, since) {
+  return (agreement.reads(organization, header.section) && agreement.names(header.parties, organization))
+    || since.some(({ parties, history }) => parties.includes(organization) && (history || header.section === 'identity'));
+}
+
+/** The latest changes of each entry of a card that should be shown, and those that the service should open and does not. */
+function expected({ card, sections, organization }, standing, opened) {
+  const changes = [...standing].filter(([, { header }]) => header.card === card);
+  const handovers = changes.flatMap(([, { header }], at) => (header.handover ? [{ ...header.handover, at }] : []));
   const latest = new Map();
-  for (const [change, { section, author }] of [...lane.standing].filter(([, each]) => each.card === card && sections[each.section].readable)) {
+  let closed = 0;
+  changes.forEach(([change, each], at) => {
+    const { section, author } = each.header;
+    if (!sections[section].readable) return;
     const names = [...opened.get(change)?.entries.keys() ?? []];
     names.forEach((entry) => latest.set(entry, { change, section, author, entry }));
-    if (!names.length) latest.set(change, { change, section, author });
-  }
-  return latest;
+    if (names.length) return;
+    if (isOwed(organization, each, handovers.filter((handover) => handover.at >= at))) latest.set(change, { change, section, author });
+    else closed++;
+  });
+  return { latest, closed };
+}
+
+/** What is expected and was not shown: the service hides it, or it came since. */
+async function lacking(shown, latest, standing, ask) {
+  const without = (entries) => [...latest.values()].filter((each) => entries.get(each.entry)?.version !== each.change);
+  const missing = without(shownIn(shown));
+  if (!missing.length) return { hidden: [], newer: [] };
+  const [before, now] = [shownIn(shown), shownIn(await ask(`/v1/cards/${shown.card}`))];
+  const isNewerStill = ({ entry }) => now.has(entry) && now.get(entry).version !== before.get(entry)?.version && !standing.has(now.get(entry).version);
+  const hidden = without(now).filter((each) => missing.includes(each) && !isNewerStill(each));
+  return { hidden, newer: missing.filter((each) => !hidden.includes(each)) };
 }
 
 /**
- * Checks that a card lacks nothing, which only the whole lane of the ledger can tell: it may be long. It fails if the
- * service leaves out a transaction, unless that is the last: so compare `head` with that of another organization.
+ * Checks many entries of a card as `verify` does, and by the numbers of its changes that it lacks nothing. That the
+ * newest changes are withheld, numbers cannot show: so compare `head` with that of another organization.
+ *
+ * @param shown what `/v1/cards/{card}` answered
+ * @param progress is told how many entries are checked
+ * @return `checked`: `{entry, steps}` for each, in their order; `missing`: what `complete` gives, with `gaps`, how many
+ *     changes the service withholds altogether, and with the last change as `head`; nothing if numbers cannot tell
+ */
+export async function verifyAll(shown, all, ask, progress = () => {}) {
+  const changes = await record(shown.card, ask, await agreed(ask), (some) => progress(all.filter((entry) => some.has(entry.version)).length));
+  const checked = all.map((entry) => ({ entry, steps: steps(entry, changes.get(entry.version) ?? FAILED) }));
+  const numbered = byNumbers(changes);
+  if (!numbered) return { checked };
+  const { standing, gaps, head } = numbered;
+  const { latest, closed } = expected(shown, standing, changes);
+  return { checked, missing: { ...await lacking(shown, latest, standing, ask), closed, gaps, wrong: [], faults: [], head } };
+}
+
+/**
+ * Checks that a card lacks nothing by the whole lane of the ledger, which may be long. It fails if the service leaves out
+ * a transaction, unless that is the last: so compare `head` with that of another organization.
  *
  * @param shown what `/v1/cards/{card}` answered
  * @param progress is told how many transactions are read
  * @return lists of changes `{change, section, author, entry}`, without `entry` if the service does not open it: `hidden`,
- *     of which an entry should be shown, and `newer`, which came after `shown`; `wrong`: entries that are shown and never
- *     counted; `faults`: what is on this lane and counts for nothing; `head`: the last transaction
+ *     of which an entry should be shown, and `newer`, which came after `shown`; `closed`: how many were never meant for
+ *     this organization; `wrong`: entries that are shown and never counted; `faults`: what is on this lane and counts for
+ *     nothing; `head`: the last transaction
  */
 export async function complete(shown, ask, progress = () => {}) {
   const agreement = await agreed(ask);
@@ -128,15 +172,11 @@ export async function complete(shown, ask, progress = () => {}) {
     progress(lane.length);
     next = part.next;
   }
-  const latest = expected(shown, lane, await record(card, ask, agreement, () => {}));
-  const missing = (entries) => [...latest.values()].filter((each) => entries.get(each.entry)?.version !== each.change);
-  const entries = shownIn(shown);
-  const without = missing(entries);
-  const hidden = without.length ? missing(shownIn(await ask(`/v1/cards/${card}`))) : [];
+  const { latest, closed } = expected(shown, lane.standing, await record(card, ask, agreement, () => {}));
   return {
-    hidden,
-    newer: without.filter((each) => !hidden.includes(each)),
-    wrong: [...entries].filter(([name, entry]) => !lane.standing.has(entry.version) || !latest.has(name)).map(([, entry]) => entry),
+    ...await lacking(shown, latest, lane.standing, ask),
+    closed,
+    wrong: [...shownIn(shown)].filter(([name, entry]) => !lane.standing.has(entry.version) || !latest.has(name)).map(([, entry]) => entry),
     faults: lane.faults,
     head: lane.head,
   };

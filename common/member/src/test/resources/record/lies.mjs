@@ -1,12 +1,12 @@
 // A service that lies, in each way that a browser can find out. Arguments: address, token and card; the card has a dose.
 import assert from 'node:assert/strict';
 import { canonical, sha3Hex } from './hashes.js';
-import { complete, fingerprint, verify, verifyAll } from './verify.js';
+import { complete, fingerprints, verify, verifyAll } from './verify.js';
 
 const [address, token, card] = process.argv.slice(2);
 const honest = async (path) => {
   const answer = await fetch(address + path, { headers: { authorization: `Bearer ${token}` } });
-  assert.equal(answer.status, 200, path);
+  if (!answer.ok) throw Object.assign(new Error(path), { status: answer.status });
   return answer.json();
 };
 
@@ -23,12 +23,13 @@ const entries = Object.values(shown.sections).flatMap((section) => section.entri
 const dose = entries.find((entry) => entry.type === 'MedicationRequest');
 const failed = (steps) => steps.filter((step) => !step.ok).map((step) => step.step).join();
 const check = async (entry, ask) => {
-  const [one, [all]] = [await verify(card, entry, ask), await verifyAll(card, [entry], ask)];
+  const [one, { checked: [all] }] = [await verify(card, entry, ask), await verifyAll(shown, [entry], ask)];
   assert.deepEqual(all.steps, one);
   return failed(one);
 };
 
-const all = await verifyAll(card, entries, honest);
+const { checked: all, missing: byNumbers } = await verifyAll(shown, entries, honest);
+assert.equal(byNumbers, undefined);
 assert.equal(all.length, 3);
 assert.deepEqual(all.map(({ steps }) => failed(steps)), ['', '', '']);
 assert.deepEqual((await verify(card, dose, honest)).map((step) => step.who.length > 0), [false, true, true, true]);
@@ -73,14 +74,14 @@ assert.equal(await check(dose, remade(({ inputs: [{ fulfills }], metadata }) => 
 })), 'sealed');
 
 // Another consortium is not signed by these members; one that somebody made up has another fingerprint.
-const known = await fingerprint(honest);
+const [known] = await fingerprints(honest);
 assert.match(known, /^[0-9a-f]{64}$/);
 const theirs = lying((answer, path) => { if (path === '/v1/consortium') answer.document.seal = 'any(role:medical)'; });
 await assert.rejects(verify(card, dose, theirs), /did not sign/);
 
 // Only the whole lane shows that something is missing.
 const whole = await complete(shown, honest);
-assert.deepEqual({ ...whole, head: '' }, { hidden: [], newer: [], wrong: [], faults: [], head: '' });
+assert.deepEqual({ ...whole, head: '' }, { hidden: [], newer: [], closed: 0, wrong: [], faults: [], head: '' });
 const without = JSON.parse(JSON.stringify(shown));
 without.sections.medical.entries = without.sections.medical.entries.filter((entry) => entry.id !== dose.id);
 const missing = [{ change: dose.version, section: 'medical', author: 'hospital-a', entry: `MedicationRequest/${dose.id}` }];

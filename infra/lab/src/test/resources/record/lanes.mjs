@@ -5,7 +5,7 @@ import { complete } from './verify.js';
 const [address, token, ...cards] = process.argv.slice(2);
 const ask = async (path) => {
   const answer = await fetch(address + path, { headers: { authorization: `Bearer ${token}` } });
-  if (!answer.ok) throw new Error(`${path}: ${answer.status}`);
+  if (!answer.ok) throw Object.assign(new Error(`${path}: ${answer.status}`), { status: answer.status });
   return answer.json();
 };
 

@@ -28,9 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an organization's service gives to whoever wants to check it, and what it says of changes that are refused. */
 class ProofIT extends Ward {
-    private static final List<String> MODULES = List.of(
-            "lies.mjs", "verify.js", "agreement.js", "transaction.js", "lane.js", "hashes.js", "noble-hashes.js");
-
     @TempDir
     Path modules;
 
@@ -126,8 +123,8 @@ class ProofIT extends Ward {
         }
         String address = "http://127.0.0.1:" + laptop.port("hospital-a");
 
-        String printed =
-                BrowserModules.in(modules, MODULES).run("lies.mjs", List.of(address, laptop.token("hospital-a"), card));
+        String printed = BrowserModules.checking(modules, "lies.mjs")
+                .run("lies.mjs", List.of(address, laptop.token("hospital-a"), card));
 
         assertThat(printed).isEmpty();
     }

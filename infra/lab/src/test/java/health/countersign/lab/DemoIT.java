@@ -123,9 +123,7 @@ class DemoIT {
                 clients.addresses().services().get(HOSPITAL).toString(),
                 LocalTokens.of(clients.files()).token(HOSPITAL, "browser", Scopes.ALL)));
         get(clients, "/v1/cards?limit=999").getJsonArray("cards").forEach(card -> arguments.add((String) card));
-        List<String> modules = List.of(
-                "lanes.mjs", "verify.js", "agreement.js", "transaction.js", "lane.js", "hashes.js", "noble-hashes.js");
-        return BrowserModules.in(Files.createDirectory(directory.resolve("modules")), modules)
+        return BrowserModules.checking(Files.createDirectory(directory.resolve("modules")), "lanes.mjs")
                 .run("lanes.mjs", arguments)
                 .lines()
                 .collect(Collectors.toSet());

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Modules that browsers load, and scripts that try them in Node.
@@ -16,6 +17,21 @@ import java.util.Objects;
  */
 public record BrowserModules(Path directory) {
     private static final String FOLDER = "/record/";
+    private static final List<String> CHECKS = List.of(
+            "verify.js",
+            "agreement.js",
+            "amendment.js",
+            "consortium.js",
+            "lane.js",
+            "numbers.js",
+            "transaction.js",
+            "hashes.js",
+            "noble-hashes.js");
+
+    /** Puts a script there, and the modules with which the page checks a record. */
+    public static BrowserModules checking(Path directory, String script) throws IOException {
+        return in(directory, Stream.concat(CHECKS.stream(), Stream.of(script)).toList());
+    }
 
     /**
      * Puts files of the classpath's folder {@code record} there.

@@ -1,0 +1,65 @@
+// Whether an amendment may follow a version of the consortium: docs/proof.md, "An amendment".
+import { canonical, digest, isSigned, statement } from './hashes.js';
+
+const USES = ['approval', 'seal', 'recovery', 'wrapping'];
+
+const same = (one, other) => canonical(one ?? null) === canonical(other ?? null);
+const unsigned = ({ signatures, ...rest }) => rest;
+
+/** What names an amendment, whoever has signed it. */
+export const fingerprintOf = (amendment) => digest('amendment', unsigned(amendment));
+
+const hasNewKeys = (before, member) => !same(before.members.get(member.id)?.keys, member.keys);
+
+function follows(before, { document, ledger, forms }) {
+  const old = before.document;
+  return same(document.version, [old.version[0], old.version[1] + 1]) && document.previous === digest('consortium', old)
+    && document.lanes === old.lanes && document.ledger === old.ledger && ledger?.chain === before.ledger?.chain
+    && before.forms.every((form) => forms.includes(form));
+}
+
+/** The first amendment may only remove members, and then adapt the terms. */
+function changesNothing(before, { document, ledger }) {
+  const old = before.document;
+  return document.organizations.every((each) => same(before.members.get(each.id), each)) && same(ledger, before.ledger)
+    && (document.organizations.length < old.organizations.length || (same(document.sections, old.sections) && document.seal === old.seal));
+}
+
+/** No id and no key comes back. */
+function isFresh(before, { id, keys }) {
+  const ever = before.all.flatMap((each) => each.document.organizations);
+  const was = before.members.get(id);
+  return (was !== undefined || !ever.some((each) => each.id === id))
+    && USES.every((use) => was?.keys[use] === keys[use] || !ever.some((each) => Object.values(each.keys).includes(keys[use])));
+}
+
+/** Those of these organizations that signed with the recovery key that they have there. */
+async function signers(organizations, amendment) {
+  const signed = statement('amendment', unsigned(amendment));
+  const found = new Set();
+  for (const [id, signature] of amendment.signatures) {
+    const member = organizations.find((each) => each.id === id);
+    if (member && await isSigned(member.keys.recovery, signature, signed)) found.add(id);
+  }
+  return [...found];
+}
+
+async function isAgreed(before, amendment) {
+  const { organizations } = amendment.document;
+  const agreeing = await signers(before.document.organizations, amendment);
+  const accepting = await signers(organizations, amendment);
+  const allOthers = agreeing.length === before.members.size - 1;
+  const isContent = (member) => (hasNewKeys(before, member)
+    ? accepting.includes(member.id) && (!before.members.has(member.id) || agreeing.includes(member.id) || allOthers)
+    : before.amendment !== undefined || agreeing.includes(member.id));
+  return organizations.every(isContent) && before.maySeal(agreeing) && 2 * agreeing.length > before.members.size;
+}
+
+/** Whether an amendment has a form that may follow an agreement, and enough signatures. */
+export async function counts(before, amendment) {
+  const { organizations } = amendment.document;
+  return amendment.v === 1 && follows(before, amendment) && (before.amendment !== undefined || changesNothing(before, amendment))
+    && organizations.every((member) => isFresh(before, member))
+    && amendment.contacts.every(([id]) => organizations.some((member) => member.id === id && hasNewKeys(before, member)))
+    && isAgreed(before, amendment);
+}
