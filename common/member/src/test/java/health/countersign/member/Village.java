@@ -1,5 +1,16 @@
 package health.countersign.member;
 
+import java.util.function.UnaryOperator;
+import java.util.TreeMap;
+import health.countersign.domain.Role;
+import health.countersign.domain.Organization;
+import java.io.IOException;
+import health.countersign.member.answer.Handovers;
+import health.countersign.domain.Form;
+import health.countersign.domain.ConsortiumVersion;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.member.store.Amendments;
+import health.countersign.domain.Amendment;
 import health.countersign.domain.Answer;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -54,6 +65,7 @@ import java.util.stream.Stream;
 public final class Village implements AutoCloseable {
     public static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
     private static final int PLACE = 0;
+    private static final Ed25519 ED25519 = Ed25519.preferred();
 
     /** One organization. */
     public record House(MemberIdentity self, Database database, Author author, Reviewer reviewer) {
@@ -87,6 +99,9 @@ public final class Village implements AutoCloseable {
         }
     }
 
+    private final Path directory;
+    private final Function<OrganizationId, StoreSettings> stores;
+    private final ConsortiumFounding founding;
     private final Founded founded;
     private final Map<String, House> houses = new HashMap<>();
     private long seq;
@@ -100,29 +115,66 @@ public final class Village implements AutoCloseable {
 
     /** Each keeps its view where this says. */
     public Village(Path directory, Function<OrganizationId, StoreSettings> stores) throws Exception {
-        Ed25519 ed25519 = Ed25519.preferred();
-        ConsortiumFounding founding = new ConsortiumFounding(directory.resolve("consortium"), ed25519);
+        this.directory = directory;
+        this.stores = stores;
+        founding = new ConsortiumFounding(directory.resolve("consortium"), ED25519);
         founded = founding.found(Agreement.laptop());
+        for (var organization : founded.consortium().document().organizations()) {
+            build(organization.id());
+        }
+    }
+
+    private House build(OrganizationId id) throws IOException {
         RuleSettings settings = RuleSettings.defaults();
         RuleBook rules = RuleBook.of(SharedRules.all(settings), settings);
-        for (var organization : founded.consortium().document().organizations()) {
-            OrganizationId id = organization.id();
-            MemberIdentity self = new MemberIdentity(id, founding.keys(id).ring(), founded.consortium(), ed25519);
-            Database database = Database.open(stores.apply(id));
-            Resources resources = new Resources();
-            houses.put(
-                    id.value(),
-                    new House(
-                            self,
-                            database,
-                            new Author(self, resources, InstantSource.fixed(NOW)),
-                            new Reviewer(
-                                    self,
-                                    rules,
-                                    resources,
-                                    new LostOutcomes(Duration.ZERO),
-                                    InstantSource.fixed(NOW))));
-        }
+        MemberIdentity self = new MemberIdentity(id, founding.keys(id).ring(), founded.consortium(), ED25519);
+        Resources resources = new Resources();
+        House house = new House(
+                self,
+                Database.open(stores.apply(id)),
+                new Author(self, resources, InstantSource.fixed(NOW)),
+                new Reviewer(self, rules, resources, new LostOutcomes(Duration.ZERO), InstantSource.fixed(NOW)));
+        houses.put(id.value(), house);
+        return house;
+    }
+
+    /** A medical organization with its keys and an empty view, which is no member yet. */
+    public Organization newcomer(String name) throws IOException {
+        OrganizationId id = new OrganizationId(name);
+        Organization.Keys keys = founding.keys(id).generate(directory.resolve("offline-" + name));
+        House house = build(id);
+        house("hospital-a").self().epoch().amendments().forEach(amendment -> enter(house, amendment));
+        return new Organization(id, name, Set.of(new Role("medical")), keys);
+    }
+
+    /** A member with keys that it has just made. */
+    public Organization renewed(String name) throws IOException {
+        Organization before = house(name).self().document().organization(new OrganizationId(name)).orElseThrow();
+        Organization.Keys keys = founding.keys(before.id()).renew(directory.resolve("offline-" + name));
+        return new Organization(before.id(), before.name(), before.roles(), keys);
+    }
+
+    /** Everybody sees all lanes enter the next version, in which these are the members, or have these keys. */
+    public void amend(UnaryOperator<Stream<Organization>> members) {
+        ConsortiumDocument before = house("hospital-a").self().document();
+        Map<OrganizationId, Organization> next = new TreeMap<>();
+        members.apply(before.organizations().stream()).forEach(member -> next.put(member.id(), member));
+        ConsortiumDocument document = new ConsortiumDocument(
+                new ConsortiumVersion(before.version().id(), before.version().version() + 1),
+                Optional.of(before.hash()), before.lanes(), List.copyOf(next.values()), before.sections(),
+                Agreement.majority(next.keySet()), before.ledger());
+        Amendment amendment = new Amendment(document, Optional.empty(), Form.known(), List.of(), List.of());
+        houses.values().forEach(house -> enter(house, amendment));
+    }
+
+    private static void enter(House house, Amendment amendment) {
+        house.write(session -> {
+            for (int lane = 0; lane < amendment.document().lanes(); lane++) {
+                new Amendments(session).enter(new LedgerPosition(lane, 1, "ab".repeat(32), 1), amendment);
+            }
+            house.self().recall(session);
+            return null;
+        });
     }
 
     public House house(String organization) {
@@ -162,6 +214,7 @@ public final class Village implements AutoCloseable {
                     }
                     new Proposals(session).committed(evidence.id());
                     new EntryFill(house.self(), session).fill(evidence.proposal());
+ evidence.header().handover().ifPresent(next -> new Handovers(house.self(), session).commit(evidence.header(), next));
                     return null;
                 }));
     }

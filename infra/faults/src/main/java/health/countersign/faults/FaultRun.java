@@ -1,5 +1,6 @@
 package health.countersign.faults;
 
+import health.countersign.faults.load.Amender;
 import health.countersign.app.attack.Cast;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.domain.OrganizationId;
@@ -29,7 +30,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** One seed: changes are sent while faults happen; then all is mended, comes to rest, is written down and judged. */
+/** One seed: changes are sent while faults and amendments happen; then all is mended, comes to rest and is judged. */
 final class FaultRun {
     private final World world;
     private final FaultPlan plan;
@@ -103,13 +104,15 @@ final class FaultRun {
         Deque<PlannedFault> coming = new ArrayDeque<>(plan.faults());
         Cast cast = Cast.of(world.folder().consortium().document());
         List<Submission> submissions;
-        try (Injector injector = new Injector(world, plan.seed(), tell)) {
+        OrganizationId renewed = cast.medical().get(Math.floorMod(plan.seed(), cast.medical().size()));
+        try (Injector injector = new Injector(world, plan.seed(), tell);
+                Amender amender = new Amender(world, replicas, renewed, plan.seed(), tell)) {
             Driver driver = new Driver(world.vertx(), replicas, cast.medical(), plan.seed(), sent -> {
                 Future<Void> begun = Future.succeededFuture();
                 while (!coming.isEmpty() && coming.peek().at() <= sent) {
                     begun = injector.inject(coming.remove());
                 }
-                return begun;
+                return Future.all(begun, amender.at((double) sent / settings.changes())).mapEmpty();
             });
             submissions = driver.run(settings.cards(), settings.changes()).await();
             tell.accept("%d changes sent, %d of them acknowledged"

@@ -1,5 +1,7 @@
 package health.countersign.member.submit;
 
+import health.countersign.domain.Rejection;
+import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Parties;
@@ -87,11 +89,14 @@ public final class Resubmitter {
         return parcel;
     }
 
+    /** What somebody refused, or what lost against another change, stays ended whatever comes later. */
     private boolean isOvertaken(Session session, StoredProposal stored) {
         Header header = stored.header();
-        return stored.state() == ProposalState.REJECTED
-                && (self.rules(session, self.lane(header.card())).epoch().outdates(header)
-                        || Handovers.overtook(session, header));
+        boolean unopposed = stored.outcome()
+                .filter(outcome -> outcome instanceof ProposalRejected rejected
+                        && (rejected.rejection() instanceof Rejection.ConsortiumChanged || rejected.rejection() instanceof Rejection.Unsealable))
+                .isPresent();
+        return unopposed && (self.rules(session, self.lane(header.card())).epoch().outdates(header) || Handovers.overtook(session, header));
     }
 
     private static boolean lostItsKeys(Session session, StoredProposal stored) {

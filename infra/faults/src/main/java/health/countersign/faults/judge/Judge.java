@@ -28,6 +28,9 @@ public final class Judge {
     /** Changes that came too late, and the one that stands in their place. */
     private final Map<String, String> overtaken = new HashMap<>();
 
+    /** Changes that ended with one that they required, and that one. */
+    private final Map<String, String> requirements = new HashMap<>();
+
     private Judge(Path folder) {
         this.folder = folder;
     }
@@ -109,14 +112,25 @@ public final class Judge {
                     event.at("/subject/change").asText(),
                     event.at("/rejection/winner").asText());
         }
+        if (event.at("/rejection/code").asText().equals("requirement-rejected")) {
+            requirements.put(event.at("/subject/change").asText(), event.at("/rejection/requirement").asText());
+        }
+    }
+
+    /** Whether the ledger holds a change, or the one that was quicker than it or than what it built on. */
+    private boolean moved(String change) {
+        String root = change;
+        while (requirements.containsKey(root) && !committed.containsKey(root)) {
+            root = requirements.get(root);
+        }
+        return committed.containsKey(change) || committed.containsKey(overtaken.getOrDefault(root, ""));
     }
 
     /** I2, I10: what was acknowledged has ended. I11: what had to be committed is. */
     private void acknowledged() throws IOException {
         List<JsonNode> submissions = JsonLines.read(folder.resolve("submissions.jsonl"));
         violations.addAll(Standstill.judge(
-                submissions,
-                change -> committed.containsKey(change) || committed.containsKey(overtaken.getOrDefault(change, ""))));
+submissions, this::moved));
         for (JsonNode line : submissions) {
             if (line.has("change")) {
                 String change = line.path("change").asText();

@@ -77,6 +77,7 @@ public final class StandingCards implements Traffic {
         }
         JsonObject sections = reply.json().getJsonObject("sections");
         String patient = entries(sections, "identity")
+                .filter(entry -> entry.getString("type").equals("Patient"))
                 .findFirst()
                 .map(entry -> entry.getString("id"))
                 .orElseThrow(() -> new IllegalStateException("card %s has no patient".formatted(id)));

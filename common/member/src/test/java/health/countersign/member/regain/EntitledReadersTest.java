@@ -1,0 +1,207 @@
+package health.countersign.member.regain;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
+import health.countersign.member.Village;
+import health.countersign.platform.log.Topic;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import health.countersign.member.submit.Submission;
+import java.util.stream.Stream;
+import java.nio.charset.StandardCharsets;
+import health.countersign.domain.Signature;
+import health.countersign.domain.Section;
+import health.countersign.platform.log.Recorded;
+import health.countersign.platform.log.Position;
+import java.nio.file.Path;
+import health.countersign.domain.Parties;
+import health.countersign.member.keys.OrganizationKeys;
+import health.countersign.domain.Organization;
+import java.util.Optional;
+import health.countersign.member.store.MissingContents;
+import java.util.Map;
+import java.util.List;
+import health.countersign.domain.KeyRequest;
+import health.countersign.domain.KeyId;
+import java.io.IOException;
+import health.countersign.member.submit.HandoverReader;
+import java.util.function.Function;
+import health.countersign.member.store.Entries;
+import health.countersign.domain.CardId;
+import org.junit.jupiter.api.BeforeEach;
+import health.countersign.domain.Answer;
+import org.junit.jupiter.api.AfterEach;
+import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.member.Village.House;
+import health.countersign.platform.http.ProblemException;
+import static health.countersign.member.Village.change;
+import static health.countersign.member.Village.observation;
+
+/** Who reads what of a card while members come and go, keys are replaced, and the card is handed over. */
+class EntitledReadersTest {
+    private static final String LAB = "lab";
+    private static final String AUTHOR = "hospital-a";
+
+    @TempDir
+    private Path directory;
+
+    private final CardId card = CardId.random();
+    private Village village;
+
+    @BeforeEach
+    void foundAndLetALaboratoryJoin() throws Exception {
+        village = new Village(directory);
+        village.amend(members -> members);
+        Organization lab = village.newcomer(LAB);
+        village.write(AUTHOR, Village.opening(card));
+        write(AUTHOR, "old");
+        village.amend(members -> Stream.concat(members, Stream.of(lab)));
+    }
+
+    @AfterEach
+    void close() {
+        village.close();
+    }
+
+    @Test
+    void aNewMemberReadsNoOldCardAndAllNewOnes() {
+        Map<String, Answer> answers = write(AUTHOR, "later");
+        CardId fresh = village.openCard();
+
+        assertThat(answers).doesNotContainKey(LAB).containsKey("clinic");
+        assertThat(sees(LAB, card)).isFalse();
+        assertThat(give(request(Section.MEDICAL))).isEmpty();
+        assertThat(names(LAB, card)).isEmpty();
+        assertThat(names(LAB, fresh)).containsExactly("Patient/p1");
+    }
+
+    @Test
+    void aCardComesWithItsHistoryUnderEveryKeyThatItHad() throws IOException {
+        Organization clinic = village.renewed("clinic");
+        village.amend(members -> Stream.concat(members, Stream.of(clinic)));
+        write(AUTHOR, "under-the-second-key");
+
+        handOver(true, AUTHOR, "clinic", LAB);
+        regain();
+
+        assertThat(names(LAB, card)).contains("Patient/p1", "Observation/old", "Observation/under-the-second-key");
+        assertThat(village.house(LAB).<List<MissingContents.Missing>>write(session -> new MissingContents(session).of(card))).isEmpty();
+    }
+
+    @Test
+    void withoutItsHistoryOnlyThePatientComesAlongAndTheNewPartyCanWriteAtOnce() {
+        handOver(false, AUTHOR, "clinic", LAB);
+        regain();
+
+        assertThat(write(LAB, "own").values()).hasSize(2).allMatch(Answer.Approval.class::isInstance);
+        write(AUTHOR, "later");
+
+        assertThat(names(LAB, card)).contains("Patient/p1", "Observation/own", "Observation/later").doesNotContain("Observation/old");
+        assertThat(names("clinic", card)).contains("Observation/old", "Observation/own", "Observation/later");
+        assertThat(give(request(Section.MEDICAL))).as("only the key that it has made itself").hasValueSatisfying(gift -> assertThat(gift.keys()).hasSize(1));
+    }
+
+    @Test
+    void aFormerPartyKeepsWhatItHasAndGetsNothingLater() {
+        handOver(true, AUTHOR, "clinic", LAB);
+
+        ProposalSubmitted later = sign(AUTHOR, "later");
+        village.deliver(later);
+        village.commit(later);
+
+        assertThat(later.wraps()).extracting(wrap -> wrap.reader().value()).containsOnly(AUTHOR, "clinic", LAB);
+        assertThat(sees("hospital-b", card)).isTrue();
+        assertThat(names("hospital-b", card)).contains("Observation/old").doesNotContain("Observation/later");
+        assertThatThrownBy(() -> sign("hospital-b", "more")).hasCauseInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    void nobodyEncryptsToAPartyBeforeTheHandoverIsCommitted() {
+        village.deliver(village.house(AUTHOR).sign(handover(true, AUTHOR, "clinic", LAB)));
+
+        ProposalSubmitted meanwhile = sign("clinic", "meanwhile");
+
+        assertThat(meanwhile.wraps()).isEmpty();
+        assertThat(meanwhile.proposal().header().parties()).isEqualTo(Parties.ALL);
+    }
+
+    @Test
+    void whoHasLeftHasNoKeyToWhatIsWrittenAfterwards() {
+        KeyId before = sign("clinic", "before").proposal().header().content().key();
+        village.amend(members -> members.filter(member -> !member.id().value().equals("clinic")));
+
+        ProposalSubmitted first = sign(AUTHOR, "first");
+        ProposalSubmitted second = sign(AUTHOR, "second");
+
+        assertThat(first.proposal().header().content().key()).isNotEqualTo(before);
+        assertThat(first.wraps()).extracting(wrap -> wrap.reader().value()).containsOnly(AUTHOR, "hospital-b");
+        assertThat(second.wraps()).as("one new key is enough").isEmpty();
+        assertThat(village.deliver(first)).doesNotContainKey("clinic");
+        assertThat(names("clinic", card)).contains("Observation/old");
+    }
+
+    @Test
+    void aStolenKeyOpensNothingThatIsWrittenAfterItWasReplaced() throws IOException {
+        OrganizationKeys stolen = village.house("clinic").keys();
+        Organization clinic = village.renewed("clinic");
+        village.amend(members -> Stream.concat(members, Stream.of(clinic)));
+
+        ProposalSubmitted later = sign(AUTHOR, "later");
+
+        assertThat(later.wraps()).isNotEmpty().allMatch(wrap -> stolen.wrapping().unwrap(wrap).isEmpty());
+        assertThat(village.deliver(later).get("clinic")).isInstanceOf(Answer.Approval.class);
+    }
+
+    private Submission handover(boolean history, String... parties) {
+        String body = "{\"history\":%s,\"parties\":[\"%s\"]}".formatted(history, String.join("\",\"", parties));
+        return HandoverReader.read(village.house(AUTHOR).self(), card, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void handOver(boolean history, String... parties) {
+        assertThat(village.write(AUTHOR, handover(history, parties)))
+                .containsOnlyKeys("billing-office", "clinic", "hospital-b", "insurer")
+                .allSatisfy((by, answer) -> assertThat(answer).isInstanceOf(Answer.Approval.class));
+    }
+
+    private ProposalSubmitted sign(String author, String id) {
+        return village.house(author).sign(change(card, observation(id, "final")));
+    }
+
+    private Map<String, Answer> write(String author, String id) {
+        return village.write(author, change(card, observation(id, "final")));
+    }
+
+    private void regain() {
+        House lab = village.house(LAB);
+        Wants wants = new Wants(lab.self());
+        lab.write(wants::next);
+        for (KeyRequest request : lab.write(wants::next)) {
+            KeyGiver.Gift gift = give(request).orElseThrow();
+            Stream.concat(gift.keys().stream(), Stream.of(gift.contents()))
+                    .map(events -> new Recorded(new Position(Topic.KEYS, 0, 0), Village.NOW, events))
+                    .forEach(record -> lab.write(session -> new KeyTaker(lab.self(), session).take(record, lab.reviewer())));
+        }
+    }
+
+    private KeyRequest request(Section section) {
+        House lab = village.house(LAB);
+        Function<Signature, KeyRequest> request = signature ->
+                new KeyRequest(lab.self().document().version(), card, section, lab.self().id(), List.of(), 0, signature);
+        return request.apply(lab.keys().approval().sign(request.apply(Signature.of(new byte[64])).signedBytes()));
+    }
+
+    private Optional<KeyGiver.Gift> give(KeyRequest request) {
+        House giver = village.house(AUTHOR);
+        return giver.write(session -> new KeyGiver(giver.self(), session).give(request));
+    }
+
+    private boolean sees(String organization, CardId of) {
+        House house = village.house(organization);
+        return house.write(session -> house.self().sees(session, of).isPresent());
+    }
+
+    private List<String> names(String organization, CardId of) {
+        return village.house(organization)
+                .write(session -> new Entries(session).current(of).stream().map(Entries.Stored::name).toList());
+    }
+}

@@ -1,0 +1,235 @@
+package health.countersign.faults.load;
+
+import health.countersign.faults.world.World;
+import java.util.UUID;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import health.countersign.json.StrictJson;
+import java.util.stream.Stream;
+import java.util.Set;
+import health.countersign.domain.SectionTerms;
+import health.countersign.domain.Section;
+import health.countersign.domain.Role;
+import io.vertx.core.Promise;
+import health.countersign.domain.PolicyText;
+import java.nio.file.Path;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Organization;
+import java.util.Optional;
+import health.countersign.member.charter.OfflineKeys;
+import java.util.Map;
+import java.util.List;
+import health.countersign.member.keys.KeyDirectory;
+import health.countersign.json.JsonLimits;
+import java.io.IOException;
+import io.vertx.core.Future;
+import java.util.function.Function;
+import health.countersign.domain.Form;
+import health.countersign.domain.Fields;
+import health.countersign.domain.Epoch;
+import java.util.EnumMap;
+import health.countersign.ledger.Ed25519;
+import java.time.Duration;
+import java.util.function.Consumer;
+import health.countersign.domain.ConsortiumVersion;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.CanonicalJson;
+import java.util.ArrayList;
+import health.countersign.domain.Amendment;
+import health.countersign.member.keys.Agreement;
+import health.countersign.app.client.Api;
+import health.countersign.app.client.Reply;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.domain.Consortium.MemberSignature;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Amends the consortium while changes are sent and faults happen: nothing changes, an author gets new keys, a laboratory
+ * joins whose service never runs while a policy and the quorum of seals change, cards are handed to it, it is expelled.
+ */
+public final class Amender implements AutoCloseable {
+    private static final long PATIENCE_NANOS = Duration.ofMinutes(6).toNanos();
+    private static final long AGAIN_MILLIS = 500;
+    private static final int HANDED_OVER = 3;
+    private static final Ed25519 ED25519 = Ed25519.preferred();
+
+    /** The same quorum in other words: every open change of the section names the wrong ones afterwards. */
+    private static final List<String> POLICIES = List.of("any(role:medical)", "1 of (role:medical)");
+
+    /** Blocks. */
+    private interface Step {
+        void take() throws IOException;
+    }
+
+    private final World world;
+    private final ConsortiumFiles files;
+    private final Replicas replicas;
+    private final OrganizationId author;
+    private final OrganizationId laboratory;
+    private final Consumer<String> tell;
+    private final List<Step> steps = List.of(this::changeNothing, this::replaceKeys, this::join, this::handOver, this::expel);
+    private final ExecutorService thread = Executors.newSingleThreadExecutor();
+    private final List<Future<Void>> taken = new ArrayList<>();
+    private Future<Void> begun = Future.succeededFuture();
+    private Epoch epoch;
+
+    /** @param author who gets new keys, and hands cards over */
+    public Amender(World world, Replicas replicas, OrganizationId author, long seed, Consumer<String> tell) {
+        this.world = world;
+        this.files = world.files();
+        this.replicas = replicas;
+        this.author = author;
+        this.laboratory = new OrganizationId("laboratory-" + seed);
+        this.tell = tell;
+    }
+
+    /** Begins the steps that are due when this share of all changes is sent; completes when the last has begun. */
+    public synchronized Future<Void> at(double share) {
+        while (taken.size() < steps.size() && share * (steps.size() + 1) >= taken.size() + 1) {
+            Step step = steps.get(taken.size());
+            Promise<Void> begins = Promise.promise();
+            Promise<Void> ends = Promise.promise();
+            thread.execute(() -> {
+                begins.complete();
+                try {
+                    step.take();
+                    ends.complete();
+                } catch (IOException | RuntimeException e) {
+                    ends.fail(e);
+                }
+            });
+            begun = begins.future();
+            taken.add(ends.future());
+        }
+        return begun;
+    }
+
+    private void changeNothing() throws IOException {
+        epoch = Epoch.first(world.folder().consortium());
+        for (Amendment earlier : until("the amendments so far", this::entered)) {
+            epoch = epoch.next(earlier);
+        }
+        amend("changes nothing", members(), epoch.document().sections());
+    }
+
+    private void replaceKeys() throws IOException {
+        Map<OrganizationId, Organization> members = members();
+        Organization.Keys keys = new KeyDirectory(files.keys(author), ED25519).renew(offline(author));
+        members.compute(author, (id, before) -> new Organization(id, before.name(), before.roles(), keys));
+        amend("gives %s new keys".formatted(author), members, epoch.document().sections());
+    }
+
+    private void join() throws IOException {
+        Map<OrganizationId, Organization> members = members();
+        Organization.Keys keys = new KeyDirectory(offline(laboratory), ED25519).generate(offline(laboratory));
+        members.put(laboratory, new Organization(laboratory, "Laboratory", Set.of(new Role("medical")), keys));
+        Map<Section, SectionTerms> sections = new EnumMap<>(epoch.document().sections());
+        sections.compute(Section.MEDICAL, (section, terms) -> new SectionTerms(terms.writers(), terms.readers(),
+                PolicyText.parse(POLICIES.get(1 - POLICIES.indexOf(terms.policy().text())))));
+        amend("lets %s join, and changes a policy".formatted(laboratory), members, sections);
+    }
+
+    /** A service that has not seen the laboratory join yet refuses, and is asked again. */
+    private void handOver() {
+        Buffer body = new JsonObject()
+                .put("parties", epoch.members().stream().map(OrganizationId::value).toList())
+                .put("history", true)
+                .toBuffer();
+        Reply cards = until("cards", () -> ask(api -> api.get("/v1/cards?limit=" + HANDED_OVER)));
+        List<String> reports = new ArrayList<>();
+        for (Object card : cards.json().getJsonArray("cards")) {
+            Optional<String> key = Optional.of(UUID.randomUUID().toString());
+            String path = "/v1/cards/%s/parties".formatted(card);
+            reports.add(until("a handover", () -> ask(api -> api.post(path, body, key))).json().getString("proposal"));
+        }
+        List<String> ends = reports.stream()
+                .map(report -> until("the end of a handover", () -> ask(api -> api.get(report)).filter(reply -> reply.json().getBoolean("final"))))
+                .map(reply -> reply.json().getString("state"))
+                .toList();
+        tell.accept("cards are handed to %s: %s".formatted(laboratory, ends));
+    }
+
+    private void expel() throws IOException {
+        Map<OrganizationId, Organization> members = members();
+        members.remove(laboratory);
+        amend("expels " + laboratory, members, epoch.document().sections());
+    }
+
+    private Map<OrganizationId, Organization> members() {
+        Map<OrganizationId, Organization> members = new TreeMap<>();
+        epoch.document().organizations().forEach(member -> members.put(member.id(), member));
+        return members;
+    }
+
+    /** It goes on as soon as one service has seen lane 0 enter it: the next one finds other lanes on their way. */
+    private void amend(String what, Map<OrganizationId, Organization> members, Map<Section, SectionTerms> sections) throws IOException {
+        ConsortiumDocument before = epoch.document();
+        ConsortiumDocument next = new ConsortiumDocument(
+                new ConsortiumVersion(before.version().id(), epoch.version() + 1), Optional.of(before.hash()), before.lanes(),
+                List.copyOf(members.values()), sections, Agreement.majority(members.keySet()), before.ledger());
+        Amendment amendment = signed(new Amendment(next, epoch.chain(), Form.known(), List.of(), List.of()));
+        Buffer body = Buffer.buffer(CanonicalJson.bytes(amendment.tree()));
+        until("version " + amendment.version(), () -> entered()
+                .filter(all -> all.size() >= epoch.version())
+                .or(() -> ask(api -> api.post("/v1/consortium/amendments", body, Optional.empty())).flatMap(posted -> Optional.empty())));
+        epoch = epoch.next(amendment);
+        tell.accept("version %d %s".formatted(epoch.version(), what));
+    }
+
+    /** By all who are members afterwards, with the keys that they have before and after it. */
+    private Amendment signed(Amendment amendment) throws IOException {
+        byte[] bytes = amendment.signedBytes();
+        List<MemberSignature> signatures = new ArrayList<>();
+        for (Organization member : amendment.document().organizations()) {
+            OfflineKeys keys = new OfflineKeys(member.id(), offline(member.id()), ED25519);
+            Stream.of(epoch.document(), amendment.document())
+                    .flatMap(document -> keys.of(document).stream())
+                    .forEach(key -> signatures.add(new MemberSignature(member.id(), key.sign(bytes))));
+        }
+        return amendment.signedBy(signatures);
+    }
+
+    private Path offline(OrganizationId organization) {
+        return files.offline().resolve(organization.value());
+    }
+
+    private Optional<List<Amendment>> entered() {
+        return ask(api -> api.get("/v1/consortium/amendments"))
+                .map(reply -> Fields.of(StrictJson.read(reply.body().getBytes(), JsonLimits.BODY)).list("amendments", Amendment::of));
+    }
+
+    /** The good answer of the first copy of the author's service that gives one. */
+    private Optional<Reply> ask(Function<Api, Future<Reply>> request) {
+        return replicas.of(author).stream()
+                .flatMap(copy -> request.apply(copy).map(Optional::of).otherwise(Optional.empty()).await().stream())
+                .filter(Reply::isDone)
+                .findFirst();
+    }
+
+    private <T> T until(String what, Supplier<Optional<T>> attempt) {
+        long since = System.nanoTime();
+        Optional<T> result = attempt.get();
+        while (result.isEmpty()) {
+            if (System.nanoTime() - since > PATIENCE_NANOS) {
+                throw new IllegalStateException("waited in vain for " + what);
+            }
+            world.vertx().timer(AGAIN_MILLIS).await();
+            result = attempt.get();
+        }
+        return result.get();
+    }
+
+    /** Waits until all steps are taken; fails if one could not be. */
+    @Override
+    public void close() {
+        try {
+            at(1);
+            Future.all(taken).await();
+        } finally {
+            thread.shutdownNow();
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package health.countersign.validator.writer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import health.countersign.ledger.Transaction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import health.countersign.domain.Parties;
+import java.util.Optional;
+import java.util.Map;
+import java.util.List;
+import health.countersign.ledger.LaptopLane;
+import health.countersign.ledger.LaptopEpoch;
+import health.countersign.ledger.LaptopConsortium;
+import health.countersign.domain.LaneState;
+import health.countersign.domain.Header;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.CardNumber;
+import health.countersign.domain.CardId;
+import org.junit.jupiter.api.BeforeEach;
+
+/** What a validator keeps on its disk of a lane that has gone through epochs. */
+class KeptEpochsTest {
+    @TempDir
+    private Path directory;
+
+    private final LaptopConsortium laptop = new LaptopConsortium("laptop");
+    private final LaptopEpoch first = LaptopEpoch.first(laptop);
+    private final LaptopEpoch second = first.amended();
+    private final CardId card = LaptopConsortium.card(0);
+    private final Header opening = first.opening(card, Parties.ALL, LaptopConsortium.HOSPITAL_A);
+    private final Header handover = second.handover(
+            opening, LaptopConsortium.HOSPITAL_A, LaptopConsortium.CLINIC, LaptopConsortium.HOSPITAL_A, LaptopConsortium.INSURER);
+
+    @BeforeEach
+    void keep() {
+        List<Transaction> lane = new LaptopLane(first, 0)
+                .add(first.endorsed(opening))
+                .enter(second.amendment())
+                .add(second.endorsed(handover))
+                .transactions();
+        try (VerifiedLanes lanes = open()) {
+            VerifiedLane truth = lanes.read().get(0);
+            lane.stream().skip(1).forEach(tx -> truth.judged(tx, 1));
+            truth.keep(lane.size() - 1L, 0);
+        }
+    }
+
+    @Test
+    void versionNumbersAndPartiesAreThereAfterARestart() {
+        try (VerifiedLanes lanes = open()) {
+            LaneState kept = lanes.read().get(0).soFar();
+
+            assertThat(kept.version()).isEqualTo(2);
+            assertThat(lanes.epochs().latest().epoch().amendments()).containsExactly(second.amendment());
+            assertThat(kept.next(card)).isEqualTo(new CardNumber(3, Optional.of(ChangeId.of(handover))));
+            assertThat(kept.parties(card)).isEqualTo(handover.newParties());
+        }
+    }
+
+    @Test
+    void whatAnEarlierReleaseWentOnWithIsReadAgain() {
+        try (LaneSnapshots kept = LaneSnapshots.open(directory)) {
+            kept.put(Map.of(laptop.consortium().lanes().get(0) + "|head|", "ab".repeat(32) + " 4 1"));
+        }
+
+        try (VerifiedLanes lanes = open()) {
+            assertThat(lanes.read().get(0).soFar().seq()).isZero();
+        }
+    }
+
+    private VerifiedLanes open() {
+        return VerifiedLanes.open(laptop.consortium(), laptop.ed25519(), directory);
+    }
+}
