@@ -124,7 +124,7 @@ public final class Village implements AutoCloseable {
         }
     }
 
-    private House build(OrganizationId id) throws IOException {
+    private House build(OrganizationId id) throws Exception {
         RuleSettings settings = RuleSettings.defaults();
         RuleBook rules = RuleBook.of(SharedRules.all(settings), settings);
         MemberIdentity self = new MemberIdentity(id, founding.keys(id).ring(), founded.consortium(), ED25519);
@@ -139,7 +139,7 @@ public final class Village implements AutoCloseable {
     }
 
     /** A medical organization with its keys and an empty view, which is no member yet. */
-    public Organization newcomer(String name) throws IOException {
+    public Organization newcomer(String name) throws Exception {
         OrganizationId id = new OrganizationId(name);
         Organization.Keys keys = founding.keys(id).generate(directory.resolve("offline-" + name));
         House house = build(id);

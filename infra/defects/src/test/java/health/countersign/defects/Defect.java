@@ -112,6 +112,16 @@ enum Defect {
             "member.regain.KeyTaker#areThoseOf(Proposal, SectionKeys)",
             Spoilt.SaysYes.class,
             "member.regain.RegainTest#keysThatAreNotThoseOfTheSectionAreNotTaken"),
+    SHOW_OLD_CARDS_TO_NEW_MEMBERS(
+            "a card that lists no parties is also for those who have joined since",
+            "domain.Epoch#names(Parties, OrganizationId)",
+            Spoilt.SaysYes.class,
+            "member.regain.EntitledReadersTest#aNewMemberReadsNoOldCardAndAllNewOnes"),
+    KEEP_A_SECTION_KEY(
+            "a section keeps its key when a reader has left",
+            "member.submit.SectionAccess#fit(ChangeId, Section, Parties)",
+            Spoilt.SaysYes.class,
+            "member.regain.EntitledReadersTest#whoHasLeftHasNoKeyToWhatIsWrittenAfterwards"),
     TRUST_THE_CHANGELOG(
             "a lane's state is used as it was restored, although brokers lost a part of it",
             "validator.lane.Repair#run()",
