@@ -1,5 +1,6 @@
 package health.countersign.lab;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -53,7 +54,7 @@ class ReleasedDataIT {
     }
 
     @Test
-    void aCardIsReadCorrectedAndVerifiedWhereAnEarlierVersionLeftIt() throws Exception {
+    void aCardIsReadCorrectedAndVerifiedAndKeysAreReplacedWhereAnEarlierVersionLeftIt() throws Exception {
         ConsortiumFiles files = unpacked("data-e559c07.tgz");
         byte[] agreed = Files.readAllBytes(files.consortium());
         Path pack = directory.resolve("card.zip");
@@ -78,19 +79,24 @@ class ReleasedDataIT {
             }
             assertThat(changes(clients)).isEqualTo(CHANGES + 1);
             assertThat(said(files, "verify")).contains("lane 0: valid, 7 transactions, 6 changes", "verified");
+            amend(laptop, files);
+            amend(laptop, files, "--new-keys", "--address", laptop.addresses().services().get(HOSPITAL).toString());
+            String withNewKeys = correct(clients, observationOf(clients, HOSPITAL, correction), 135);
+            assertThat(value(observationOf(clients, new OrganizationId("clinic"), withNewKeys))).isEqualTo(135);
+            observationOf(clients, HOSPITAL, withNewKeys);
             said(files, "export", "--card", CARD, "--out", pack.toString());
         }
 
         List<String> verdict = judged(files, pack);
         assertThat(verdict)
-                .contains("card %s: valid, %d contents".formatted(CARD, CHANGES + 1))
+                .contains("card %s: valid, %d contents".formatted(CARD, CHANGES + 2))
                 .endsWith("verified");
         assertThat(IndependentVerifier.launch(pack, files.consortium()).lines()).isEqualTo(verdict);
         assertThat(files.consortium()).hasBinaryContent(agreed);
     }
 
     @Test
-    void whatAnEarlierVersionSubmittedIsNotSentAgain() throws Exception {
+    void whatAnEarlierVersionSubmittedIsNotSentAgainAndItsConsortiumIsAmended() throws Exception {
         ConsortiumFiles files = unpacked("data-5511a7d0.tgz");
         Path export = Files.writeString(directory.resolve("export.ndjson"), """
             {"resourceType":"Patient","id":"r1","identifier":[{"system":"urn:x","value":"rel-3"}],\
@@ -114,7 +120,32 @@ class ReleasedDataIT {
             assertThat(said(files, "submit", export.toString()))
                     .contains("  committed        0", "  already there    3")
                     .anyMatch(line -> line.startsWith("card 2905bf41-8840-46b9-9e3e-0dd2f417f457"));
+            amend(laptop, files);
+            assertThat(said(files, "verify")).endsWith("verified");
         }
+    }
+
+    /** The hospital drafts it, everybody agrees, and every lane enters it. */
+    private static void amend(Laptop laptop, ConsortiumFiles files, String... options) {
+        long next = versions(files).get(0) + 1;
+        String drafted = String.join(
+                " ", said(files, Stream.concat(Stream.of("consortium", "amend"), Stream.of(options)).toArray(String[]::new)));
+        String fingerprint = drafted.replaceFirst(".*Fingerprint of this amendment: ([0-9a-f]{64}).*", "$1");
+        String file = files.directory().resolve("amendment.json").toString();
+        List<OrganizationId> signers = next == 2
+                ? List.copyOf(laptop.addresses().services().keySet())
+                : List.of(HOSPITAL, new OrganizationId("clinic"), new OrganizationId("insurer"));
+        signers.forEach(id -> said(files, "consortium", "agree", file, "--as", id.value(), "--fingerprint", fingerprint));
+        org.awaitility.Awaitility.await()
+                .atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(versions(files)).containsOnly(next));
+    }
+
+    /** Of each lane, at the hospital. */
+    private static List<Long> versions(ConsortiumFiles files) {
+        return new JsonObject(String.join("", said(files, "status", "--json"))).getJsonArray("lanes").stream()
+                .map(lane -> ((JsonObject) lane).getLong("version"))
+                .toList();
     }
 
     private static Optional<Path> release(String name) {

@@ -23,7 +23,7 @@ class MissedEpochsTest {
     private Database database;
 
     @BeforeEach
-    void goOnBlindly() {
+    void goOnBlindly() throws Exception {
         database = Database.open(StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS));
         write(session -> {
             new Lanes(session).begin(0, new Head(GENESIS, 0, 0));
