@@ -1,27 +1,23 @@
 package health.countersign.member;
 
-import java.util.function.UnaryOperator;
-import java.util.TreeMap;
-import health.countersign.domain.Role;
-import health.countersign.domain.Organization;
-import java.io.IOException;
-import health.countersign.member.answer.Handovers;
-import health.countersign.domain.Form;
-import health.countersign.domain.ConsortiumVersion;
-import health.countersign.domain.ConsortiumDocument;
-import health.countersign.member.store.Amendments;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Answer;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.Form;
 import health.countersign.domain.LedgerPosition;
+import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
+import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.answer.EntryFill;
+import health.countersign.member.answer.Handovers;
 import health.countersign.member.answer.LostOutcomes;
 import health.countersign.member.answer.Resources;
 import health.countersign.member.answer.Reviewer;
@@ -35,6 +31,7 @@ import health.countersign.member.review.RuleBook;
 import health.countersign.member.review.RuleSettings;
 import health.countersign.member.review.SectionTable;
 import health.countersign.member.review.SharedRules;
+import health.countersign.member.store.Amendments;
 import health.countersign.member.store.Cards;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.CommittedChange;
@@ -48,6 +45,7 @@ import health.countersign.member.store.Touches;
 import health.countersign.member.submit.Author;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.log.EventCodec;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +56,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Organizations with their stores, and no log, ledger or network between them: tests carry the proposals. */
@@ -149,7 +149,11 @@ public final class Village implements AutoCloseable {
 
     /** A member with keys that it has just made. */
     public Organization renewed(String name) throws IOException {
-        Organization before = house(name).self().document().organization(new OrganizationId(name)).orElseThrow();
+        Organization before = house(name)
+                .self()
+                .document()
+                .organization(new OrganizationId(name))
+                .orElseThrow();
         Organization.Keys keys = founding.keys(before.id()).renew(directory.resolve("offline-" + name));
         return new Organization(before.id(), before.name(), before.roles(), keys);
     }
@@ -161,8 +165,12 @@ public final class Village implements AutoCloseable {
         members.apply(before.organizations().stream()).forEach(member -> next.put(member.id(), member));
         ConsortiumDocument document = new ConsortiumDocument(
                 new ConsortiumVersion(before.version().id(), before.version().version() + 1),
-                Optional.of(before.hash()), before.lanes(), List.copyOf(next.values()), before.sections(),
-                Agreement.majority(next.keySet()), before.ledger());
+                Optional.of(before.hash()),
+                before.lanes(),
+                List.copyOf(next.values()),
+                before.sections(),
+                Agreement.majority(next.keySet()),
+                before.ledger());
         Amendment amendment = new Amendment(document, Optional.empty(), Form.known(), List.of(), List.of());
         houses.values().forEach(house -> enter(house, amendment));
     }
@@ -214,7 +222,9 @@ public final class Village implements AutoCloseable {
                     }
                     new Proposals(session).committed(evidence.id());
                     new EntryFill(house.self(), session).fill(evidence.proposal());
- evidence.header().handover().ifPresent(next -> new Handovers(house.self(), session).commit(evidence.header(), next));
+                    evidence.header()
+                            .handover()
+                            .ifPresent(next -> new Handovers(house.self(), session).commit(evidence.header(), next));
                     return null;
                 }));
     }

@@ -1,6 +1,5 @@
 package health.countersign.faults;
 
-import health.countersign.faults.load.Amender;
 import health.countersign.app.attack.Cast;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.domain.OrganizationId;
@@ -9,6 +8,7 @@ import health.countersign.faults.evidence.EvidenceFolder;
 import health.countersign.faults.judge.Judge;
 import health.countersign.faults.judge.SignatureJudge;
 import health.countersign.faults.judge.Violation;
+import health.countersign.faults.load.Amender;
 import health.countersign.faults.load.Driver;
 import health.countersign.faults.load.Replicas;
 import health.countersign.faults.load.Submission;
@@ -104,7 +104,8 @@ final class FaultRun {
         Deque<PlannedFault> coming = new ArrayDeque<>(plan.faults());
         Cast cast = Cast.of(world.folder().consortium().document());
         List<Submission> submissions;
-        OrganizationId renewed = cast.medical().get(Math.floorMod(plan.seed(), cast.medical().size()));
+        OrganizationId renewed =
+                cast.medical().get(Math.floorMod(plan.seed(), cast.medical().size()));
         try (Injector injector = new Injector(world, plan.seed(), tell);
                 Amender amender = new Amender(world, replicas, renewed, plan.seed(), tell)) {
             Driver driver = new Driver(world.vertx(), replicas, cast.medical(), plan.seed(), sent -> {
@@ -112,7 +113,8 @@ final class FaultRun {
                 while (!coming.isEmpty() && coming.peek().at() <= sent) {
                     begun = injector.inject(coming.remove());
                 }
-                return Future.all(begun, amender.at((double) sent / settings.changes())).mapEmpty();
+                return Future.all(begun, amender.at((double) sent / settings.changes()))
+                        .mapEmpty();
             });
             submissions = driver.run(settings.cards(), settings.changes()).await();
             tell.accept("%d changes sent, %d of them acknowledged"

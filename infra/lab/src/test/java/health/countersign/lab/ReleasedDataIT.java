@@ -1,6 +1,5 @@
 package health.countersign.lab;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -31,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,9 +80,15 @@ class ReleasedDataIT {
             assertThat(changes(clients)).isEqualTo(CHANGES + 1);
             assertThat(said(files, "verify")).contains("lane 0: valid, 7 transactions, 6 changes", "verified");
             amend(laptop, files);
-            amend(laptop, files, "--new-keys", "--address", laptop.addresses().services().get(HOSPITAL).toString());
+            amend(
+                    laptop,
+                    files,
+                    "--new-keys",
+                    "--address",
+                    laptop.addresses().services().get(HOSPITAL).toString());
             String withNewKeys = correct(clients, observationOf(clients, HOSPITAL, correction), 135);
-            assertThat(value(observationOf(clients, new OrganizationId("clinic"), withNewKeys))).isEqualTo(135);
+            assertThat(value(observationOf(clients, new OrganizationId("clinic"), withNewKeys)))
+                    .isEqualTo(135);
             observationOf(clients, HOSPITAL, withNewKeys);
             said(files, "export", "--card", CARD, "--out", pack.toString());
         }
@@ -129,13 +135,18 @@ class ReleasedDataIT {
     private static void amend(Laptop laptop, ConsortiumFiles files, String... options) {
         long next = versions(files).get(0) + 1;
         String drafted = String.join(
-                " ", said(files, Stream.concat(Stream.of("consortium", "amend"), Stream.of(options)).toArray(String[]::new)));
+                " ",
+                said(
+                        files,
+                        Stream.concat(Stream.of("consortium", "amend"), Stream.of(options))
+                                .toArray(String[]::new)));
         String fingerprint = drafted.replaceFirst(".*Fingerprint of this amendment: ([0-9a-f]{64}).*", "$1");
         String file = files.directory().resolve("amendment.json").toString();
         List<OrganizationId> signers = next == 2
                 ? List.copyOf(laptop.addresses().services().keySet())
                 : List.of(HOSPITAL, new OrganizationId("clinic"), new OrganizationId("insurer"));
-        signers.forEach(id -> said(files, "consortium", "agree", file, "--as", id.value(), "--fingerprint", fingerprint));
+        signers.forEach(
+                id -> said(files, "consortium", "agree", file, "--as", id.value(), "--fingerprint", fingerprint));
         org.awaitility.Awaitility.await()
                 .atMost(Duration.ofMinutes(2))
                 .untilAsserted(() -> assertThat(versions(files)).containsOnly(next));
@@ -143,9 +154,10 @@ class ReleasedDataIT {
 
     /** Of each lane, at the hospital. */
     private static List<Long> versions(ConsortiumFiles files) {
-        return new JsonObject(String.join("", said(files, "status", "--json"))).getJsonArray("lanes").stream()
-                .map(lane -> ((JsonObject) lane).getLong("version"))
-                .toList();
+        return new JsonObject(String.join("", said(files, "status", "--json")))
+                .getJsonArray("lanes").stream()
+                        .map(lane -> ((JsonObject) lane).getLong("version"))
+                        .toList();
     }
 
     private static Optional<Path> release(String name) {

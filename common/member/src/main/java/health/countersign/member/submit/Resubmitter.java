@@ -1,10 +1,10 @@
 package health.countersign.member.submit;
 
-import health.countersign.domain.Rejection;
-import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Header;
 import health.countersign.domain.Parties;
+import health.countersign.domain.Rejection;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.answer.ContentReader;
@@ -94,9 +94,12 @@ public final class Resubmitter {
         Header header = stored.header();
         boolean unopposed = stored.outcome()
                 .filter(outcome -> outcome instanceof ProposalRejected rejected
-                        && (rejected.rejection() instanceof Rejection.ConsortiumChanged || rejected.rejection() instanceof Rejection.Unsealable))
+                        && (rejected.rejection() instanceof Rejection.ConsortiumChanged
+                                || rejected.rejection() instanceof Rejection.Unsealable))
                 .isPresent();
-        return unopposed && (self.rules(session, self.lane(header.card())).epoch().outdates(header) || Handovers.overtook(session, header));
+        return unopposed
+                && (self.rules(session, self.lane(header.card())).epoch().outdates(header)
+                        || Handovers.overtook(session, header));
     }
 
     private static boolean lostItsKeys(Session session, StoredProposal stored) {

@@ -1,37 +1,38 @@
 package health.countersign.member.answer;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import health.countersign.member.Village;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import health.countersign.domain.Subject;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import health.countersign.member.submit.Resubmitter;
-import health.countersign.domain.Rejection;
-import health.countersign.member.store.Proposals;
-import java.nio.file.Path;
-import health.countersign.domain.OrganizationId;
-import health.countersign.domain.Organization;
-import java.util.Optional;
-import java.util.List;
-import java.time.InstantSource;
-import java.io.IOException;
-import health.countersign.domain.Header;
-import health.countersign.member.submit.HandoverReader;
-import health.countersign.platform.log.EventCodec;
-import health.countersign.domain.CardId;
-import org.junit.jupiter.api.BeforeEach;
-import health.countersign.domain.BatchCondition;
-import health.countersign.domain.BatchCheck;
-import health.countersign.domain.Answer;
-import org.junit.jupiter.api.AfterEach;
-import health.countersign.domain.Event.ProposalRejected;
-import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.member.Village.House;
-import health.countersign.member.store.Outbox.Parcel;
 import static health.countersign.member.Village.change;
 import static health.countersign.member.Village.observation;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.domain.Answer;
+import health.countersign.domain.BatchCheck;
+import health.countersign.domain.BatchCondition;
+import health.countersign.domain.CardId;
+import health.countersign.domain.Event.ProposalRejected;
+import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.Header;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Rejection;
+import health.countersign.domain.Subject;
+import health.countersign.member.Village;
+import health.countersign.member.Village.House;
+import health.countersign.member.store.Outbox.Parcel;
+import health.countersign.member.store.Proposals;
+import health.countersign.member.submit.HandoverReader;
+import health.countersign.member.submit.Resubmitter;
+import health.countersign.platform.log.EventCodec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of proposals and answers that an epoch or a handover finds open. */
 class OpenAtAnEpochTest {
@@ -63,7 +64,8 @@ class OpenAtAnEpochTest {
         Answer before = clinic.take(open).orElseThrow();
 
         renew("clinic");
-        Answer again = clinic.write(session -> clinic.reviewer().renew(session, before.change())).orElseThrow();
+        Answer again = clinic.write(session -> clinic.reviewer().renew(session, before.change()))
+                .orElseThrow();
 
         BatchCheck check = clinic.self().epochs().latest().check();
         Header header = open.proposal().header();
@@ -78,11 +80,15 @@ class OpenAtAnEpochTest {
         ProposalSubmitted open = propose();
         renew("hospital-a");
 
-        assertThat(new Soundness(village.house("clinic").self()).violation(open, author.self().lane(card))).isEmpty();
+        assertThat(new Soundness(village.house("clinic").self())
+                        .violation(open, author.self().lane(card)))
+                .isEmpty();
         assertThat(village.deliver(open)).isEmpty();
-        ProposalSubmitted again = reject(open, new Rejection.ConsortiumChanged(3)).orElseThrow();
+        ProposalSubmitted again =
+                reject(open, new Rejection.ConsortiumChanged(3)).orElseThrow();
 
-        assertThat(author.self().epochs().latest().check().authored(again.proposal())).isTrue();
+        assertThat(author.self().epochs().latest().check().authored(again.proposal()))
+                .isTrue();
         assertThat(village.deliver(again).values()).hasSize(4).allMatch(Answer.Approval.class::isInstance);
     }
 
@@ -91,7 +97,8 @@ class OpenAtAnEpochTest {
         ProposalSubmitted open = propose();
         renew("hospital-a");
 
-        assertThat(reject(open, new Rejection.Refused(List.of(new OrganizationId("clinic"))))).isEmpty();
+        assertThat(reject(open, new Rejection.Refused(List.of(new OrganizationId("clinic")))))
+                .isEmpty();
     }
 
     @Test
@@ -101,7 +108,8 @@ class OpenAtAnEpochTest {
         village.write("clinic", HandoverReader.read(village.house("clinic").self(), card, body));
 
         assertThat(village.deliver(open)).isEmpty();
-        ProposalSubmitted again = reject(open, new Rejection.Unsealable(BatchCondition.PARTIES, List.of())).orElseThrow();
+        ProposalSubmitted again = reject(open, new Rejection.Unsealable(BatchCondition.PARTIES, List.of()))
+                .orElseThrow();
 
         assertThat(village.deliver(again)).containsOnlyKeys("clinic");
     }
@@ -114,9 +122,11 @@ class OpenAtAnEpochTest {
         village.deliver(winner);
         village.commit(winner);
 
-        ProposalSubmitted again = reject(loser, new Rejection.Stale(winner.proposal().id())).orElseThrow();
+        ProposalSubmitted again =
+                reject(loser, new Rejection.Stale(winner.proposal().id())).orElseThrow();
 
-        assertThat(again.proposal().header().content().key()).isEqualTo(winner.proposal().header().content().key());
+        assertThat(again.proposal().header().content().key())
+                .isEqualTo(winner.proposal().header().content().key());
         assertThat(village.deliver(again).values()).allMatch(Answer.Approval.class::isInstance);
     }
 
@@ -134,6 +144,7 @@ class OpenAtAnEpochTest {
         Resubmitter resubmitter = new Resubmitter(author.self(), author.author(), InstantSource.fixed(Village.NOW));
         Optional<Parcel> again = author.write(session -> resubmitter.resubmit(
                 session, new Proposals(session).ended(new ProposalRejected(Subject.of(open.proposal()), rejection))));
-        return again.map(parcel -> (ProposalSubmitted) EventCodec.decode(parcel.record().array()).get(0));
+        return again.map(parcel ->
+                (ProposalSubmitted) EventCodec.decode(parcel.record().array()).get(0));
     }
 }

@@ -1,41 +1,42 @@
 package health.countersign.member.regain;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
-import health.countersign.member.Village;
-import health.countersign.platform.log.Topic;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import health.countersign.member.submit.Submission;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import health.countersign.domain.Signature;
-import health.countersign.domain.Section;
-import health.countersign.platform.log.Recorded;
-import health.countersign.platform.log.Position;
-import java.nio.file.Path;
-import health.countersign.domain.Parties;
-import health.countersign.member.keys.OrganizationKeys;
-import health.countersign.domain.Organization;
-import java.util.Optional;
-import health.countersign.member.store.MissingContents;
-import java.util.Map;
-import java.util.List;
-import health.countersign.domain.KeyRequest;
-import health.countersign.domain.KeyId;
-import java.io.IOException;
-import health.countersign.member.submit.HandoverReader;
-import java.util.function.Function;
-import health.countersign.member.store.Entries;
-import health.countersign.domain.CardId;
-import org.junit.jupiter.api.BeforeEach;
-import health.countersign.domain.Answer;
-import org.junit.jupiter.api.AfterEach;
-import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.member.Village.House;
-import health.countersign.platform.http.ProblemException;
 import static health.countersign.member.Village.change;
 import static health.countersign.member.Village.observation;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import health.countersign.domain.Answer;
+import health.countersign.domain.CardId;
+import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.KeyId;
+import health.countersign.domain.KeyRequest;
+import health.countersign.domain.Organization;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Section;
+import health.countersign.domain.Signature;
+import health.countersign.member.Village;
+import health.countersign.member.Village.House;
+import health.countersign.member.keys.OrganizationKeys;
+import health.countersign.member.store.Entries;
+import health.countersign.member.store.MissingContents;
+import health.countersign.member.submit.HandoverReader;
+import health.countersign.member.submit.Submission;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.log.Position;
+import health.countersign.platform.log.Recorded;
+import health.countersign.platform.log.Topic;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Who reads what of a card while members come and go, keys are replaced, and the card is handed over. */
 class EntitledReadersTest {
@@ -85,7 +86,9 @@ class EntitledReadersTest {
         regain();
 
         assertThat(names(LAB, card)).contains("Patient/p1", "Observation/old", "Observation/under-the-second-key");
-        assertThat(village.house(LAB).<List<MissingContents.Missing>>write(session -> new MissingContents(session).of(card))).isEmpty();
+        assertThat(village.house(LAB)
+                        .<List<MissingContents.Missing>>write(session -> new MissingContents(session).of(card)))
+                .isEmpty();
     }
 
     @Test
@@ -96,9 +99,13 @@ class EntitledReadersTest {
         assertThat(write(LAB, "own").values()).hasSize(2).allMatch(Answer.Approval.class::isInstance);
         write(AUTHOR, "later");
 
-        assertThat(names(LAB, card)).contains("Patient/p1", "Observation/own", "Observation/later").doesNotContain("Observation/old");
+        assertThat(names(LAB, card))
+                .contains("Patient/p1", "Observation/own", "Observation/later")
+                .doesNotContain("Observation/old");
         assertThat(names("clinic", card)).contains("Observation/old", "Observation/own", "Observation/later");
-        assertThat(give(request(Section.MEDICAL))).as("only the key that it has made itself").hasValueSatisfying(gift -> assertThat(gift.keys()).hasSize(1));
+        assertThat(give(request(Section.MEDICAL)))
+                .as("only the key that it has made itself")
+                .hasValueSatisfying(gift -> assertThat(gift.keys()).hasSize(1));
     }
 
     @Test
@@ -148,7 +155,9 @@ class EntitledReadersTest {
 
         ProposalSubmitted later = sign(AUTHOR, "later");
 
-        assertThat(later.wraps()).isNotEmpty().allMatch(wrap -> stolen.wrapping().unwrap(wrap).isEmpty());
+        assertThat(later.wraps())
+                .isNotEmpty()
+                .allMatch(wrap -> stolen.wrapping().unwrap(wrap).isEmpty());
         assertThat(village.deliver(later).get("clinic")).isInstanceOf(Answer.Approval.class);
     }
 
@@ -179,15 +188,18 @@ class EntitledReadersTest {
             KeyGiver.Gift gift = give(request).orElseThrow();
             Stream.concat(gift.keys().stream(), Stream.of(gift.contents()))
                     .map(events -> new Recorded(new Position(Topic.KEYS, 0, 0), Village.NOW, events))
-                    .forEach(record -> lab.write(session -> new KeyTaker(lab.self(), session).take(record, lab.reviewer())));
+                    .forEach(record ->
+                            lab.write(session -> new KeyTaker(lab.self(), session).take(record, lab.reviewer())));
         }
     }
 
     private KeyRequest request(Section section) {
         House lab = village.house(LAB);
-        Function<Signature, KeyRequest> request = signature ->
-                new KeyRequest(lab.self().document().version(), card, section, lab.self().id(), List.of(), 0, signature);
-        return request.apply(lab.keys().approval().sign(request.apply(Signature.of(new byte[64])).signedBytes()));
+        Function<Signature, KeyRequest> request = signature -> new KeyRequest(
+                lab.self().document().version(), card, section, lab.self().id(), List.of(), 0, signature);
+        return request.apply(lab.keys()
+                .approval()
+                .sign(request.apply(Signature.of(new byte[64])).signedBytes()));
     }
 
     private Optional<KeyGiver.Gift> give(KeyRequest request) {
@@ -202,6 +214,7 @@ class EntitledReadersTest {
 
     private List<String> names(String organization, CardId of) {
         return village.house(organization)
-                .write(session -> new Entries(session).current(of).stream().map(Entries.Stored::name).toList());
+                .write(session -> new Entries(session)
+                        .current(of).stream().map(Entries.Stored::name).toList());
     }
 }

@@ -1,17 +1,18 @@
 package health.countersign.member.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.List;
+
 import health.countersign.domain.LedgerPosition;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterEach;
 import health.countersign.member.store.Changes.StoredViolation;
 import health.countersign.member.store.Lanes.Head;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A view in which a release that knows no epochs has gone past one. */
 class MissedEpochsTest {
@@ -40,7 +41,8 @@ class MissedEpochsTest {
     @Test
     void itGoesBackToBeforeTheFirstFault() {
         assertThat(setBack()).isEqualTo(new Head(at(1).transaction(), 1, 1));
-        write(session -> assertThat(new Changes(session).applied(at(2).transaction())).isFalse());
+        write(session ->
+                assertThat(new Changes(session).applied(at(2).transaction())).isFalse());
     }
 
     @Test
@@ -60,7 +62,8 @@ class MissedEpochsTest {
 
     private Head setBack() {
         write(session -> new MissedEpochs(session).setBack(0, GENESIS));
-        return database.write(session -> new Lanes(session).head(0).orElseThrow()).join();
+        return database.write(session -> new Lanes(session).head(0).orElseThrow())
+                .join();
     }
 
     private void write(Consumer<Session> work) {

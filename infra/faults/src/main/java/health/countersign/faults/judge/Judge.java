@@ -113,7 +113,9 @@ public final class Judge {
                     event.at("/rejection/winner").asText());
         }
         if (event.at("/rejection/code").asText().equals("requirement-rejected")) {
-            requirements.put(event.at("/subject/change").asText(), event.at("/rejection/requirement").asText());
+            requirements.put(
+                    event.at("/subject/change").asText(),
+                    event.at("/rejection/requirement").asText());
         }
     }
 
@@ -129,8 +131,7 @@ public final class Judge {
     /** I2, I10: what was acknowledged has ended. I11: what had to be committed is. */
     private void acknowledged() throws IOException {
         List<JsonNode> submissions = JsonLines.read(folder.resolve("submissions.jsonl"));
-        violations.addAll(Standstill.judge(
-submissions, this::moved));
+        violations.addAll(Standstill.judge(submissions, this::moved));
         for (JsonNode line : submissions) {
             if (line.has("change")) {
                 String change = line.path("change").asText();

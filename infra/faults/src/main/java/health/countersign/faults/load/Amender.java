@@ -1,50 +1,50 @@
 package health.countersign.faults.load;
 
-import health.countersign.faults.world.World;
-import java.util.UUID;
-import java.util.TreeMap;
-import java.util.function.Supplier;
-import health.countersign.json.StrictJson;
-import java.util.stream.Stream;
-import java.util.Set;
-import health.countersign.domain.SectionTerms;
-import health.countersign.domain.Section;
-import health.countersign.domain.Role;
-import io.vertx.core.Promise;
-import health.countersign.domain.PolicyText;
-import java.nio.file.Path;
-import health.countersign.domain.OrganizationId;
-import health.countersign.domain.Organization;
-import java.util.Optional;
-import health.countersign.member.charter.OfflineKeys;
-import java.util.Map;
-import java.util.List;
-import health.countersign.member.keys.KeyDirectory;
-import health.countersign.json.JsonLimits;
-import java.io.IOException;
-import io.vertx.core.Future;
-import java.util.function.Function;
-import health.countersign.domain.Form;
-import health.countersign.domain.Fields;
-import health.countersign.domain.Epoch;
-import java.util.EnumMap;
-import health.countersign.ledger.Ed25519;
-import java.time.Duration;
-import java.util.function.Consumer;
-import health.countersign.domain.ConsortiumVersion;
-import health.countersign.domain.ConsortiumDocument;
-import health.countersign.domain.CanonicalJson;
-import java.util.ArrayList;
-import health.countersign.domain.Amendment;
-import health.countersign.member.keys.Agreement;
 import health.countersign.app.client.Api;
 import health.countersign.app.client.Reply;
 import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.domain.Amendment;
+import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Consortium.MemberSignature;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.ConsortiumVersion;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Fields;
+import health.countersign.domain.Form;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.PolicyText;
+import health.countersign.domain.Role;
+import health.countersign.domain.Section;
+import health.countersign.domain.SectionTerms;
+import health.countersign.faults.world.World;
+import health.countersign.json.JsonLimits;
+import health.countersign.json.StrictJson;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.charter.OfflineKeys;
+import health.countersign.member.keys.Agreement;
+import health.countersign.member.keys.KeyDirectory;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Amends the consortium while changes are sent and faults happen: nothing changes, an author gets new keys, a laboratory
@@ -70,7 +70,8 @@ public final class Amender implements AutoCloseable {
     private final OrganizationId author;
     private final OrganizationId laboratory;
     private final Consumer<String> tell;
-    private final List<Step> steps = List.of(this::changeNothing, this::replaceKeys, this::join, this::handOver, this::expel);
+    private final List<Step> steps =
+            List.of(this::changeNothing, this::replaceKeys, this::join, this::handOver, this::expel);
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final List<Future<Void>> taken = new ArrayList<>();
     private Future<Void> begun = Future.succeededFuture();
@@ -127,15 +128,22 @@ public final class Amender implements AutoCloseable {
         Organization.Keys keys = new KeyDirectory(offline(laboratory), ED25519).generate(offline(laboratory));
         members.put(laboratory, new Organization(laboratory, "Laboratory", Set.of(new Role("medical")), keys));
         Map<Section, SectionTerms> sections = new EnumMap<>(epoch.document().sections());
-        sections.compute(Section.MEDICAL, (section, terms) -> new SectionTerms(terms.writers(), terms.readers(),
-                PolicyText.parse(POLICIES.get(1 - POLICIES.indexOf(terms.policy().text())))));
+        sections.compute(
+                Section.MEDICAL,
+                (section, terms) -> new SectionTerms(
+                        terms.writers(),
+                        terms.readers(),
+                        PolicyText.parse(
+                                POLICIES.get(1 - POLICIES.indexOf(terms.policy().text())))));
         amend("lets %s join, and changes a policy".formatted(laboratory), members, sections);
     }
 
     /** A service that has not seen the laboratory join yet refuses, and is asked again. */
     private void handOver() {
         Buffer body = new JsonObject()
-                .put("parties", epoch.members().stream().map(OrganizationId::value).toList())
+                .put(
+                        "parties",
+                        epoch.members().stream().map(OrganizationId::value).toList())
                 .put("history", true)
                 .toBuffer();
         Reply cards = until("cards", () -> ask(api -> api.get("/v1/cards?limit=" + HANDED_OVER)));
@@ -143,10 +151,15 @@ public final class Amender implements AutoCloseable {
         for (Object card : cards.json().getJsonArray("cards")) {
             Optional<String> key = Optional.of(UUID.randomUUID().toString());
             String path = "/v1/cards/%s/parties".formatted(card);
-            reports.add(until("a handover", () -> ask(api -> api.post(path, body, key))).json().getString("proposal"));
+            reports.add(until("a handover", () -> ask(api -> api.post(path, body, key)))
+                    .json()
+                    .getString("proposal"));
         }
         List<String> ends = reports.stream()
-                .map(report -> until("the end of a handover", () -> ask(api -> api.get(report)).filter(reply -> reply.json().getBoolean("final"))))
+                .map(report -> until(
+                        "the end of a handover",
+                        () -> ask(api -> api.get(report))
+                                .filter(reply -> reply.json().getBoolean("final"))))
                 .map(reply -> reply.json().getString("state"))
                 .toList();
         tell.accept("cards are handed to %s: %s".formatted(laboratory, ends));
@@ -165,16 +178,25 @@ public final class Amender implements AutoCloseable {
     }
 
     /** It goes on as soon as one service has seen lane 0 enter it: the next one finds other lanes on their way. */
-    private void amend(String what, Map<OrganizationId, Organization> members, Map<Section, SectionTerms> sections) throws IOException {
+    private void amend(String what, Map<OrganizationId, Organization> members, Map<Section, SectionTerms> sections)
+            throws IOException {
         ConsortiumDocument before = epoch.document();
         ConsortiumDocument next = new ConsortiumDocument(
-                new ConsortiumVersion(before.version().id(), epoch.version() + 1), Optional.of(before.hash()), before.lanes(),
-                List.copyOf(members.values()), sections, Agreement.majority(members.keySet()), before.ledger());
+                new ConsortiumVersion(before.version().id(), epoch.version() + 1),
+                Optional.of(before.hash()),
+                before.lanes(),
+                List.copyOf(members.values()),
+                sections,
+                Agreement.majority(members.keySet()),
+                before.ledger());
         Amendment amendment = signed(new Amendment(next, epoch.chain(), Form.known(), List.of(), List.of()));
         Buffer body = Buffer.buffer(CanonicalJson.bytes(amendment.tree()));
-        until("version " + amendment.version(), () -> entered()
-                .filter(all -> all.size() >= epoch.version())
-                .or(() -> ask(api -> api.post("/v1/consortium/amendments", body, Optional.empty())).flatMap(posted -> Optional.empty())));
+        until(
+                "version " + amendment.version(),
+                () -> entered()
+                        .filter(all -> all.size() >= epoch.version())
+                        .or(() -> ask(api -> api.post("/v1/consortium/amendments", body, Optional.empty()))
+                                .flatMap(posted -> Optional.empty())));
         epoch = epoch.next(amendment);
         tell.accept("version %d %s".formatted(epoch.version(), what));
     }
@@ -198,7 +220,8 @@ public final class Amender implements AutoCloseable {
 
     private Optional<List<Amendment>> entered() {
         return ask(api -> api.get("/v1/consortium/amendments"))
-                .map(reply -> Fields.of(StrictJson.read(reply.body().getBytes(), JsonLimits.BODY)).list("amendments", Amendment::of));
+                .map(reply -> Fields.of(StrictJson.read(reply.body().getBytes(), JsonLimits.BODY))
+                        .list("amendments", Amendment::of));
     }
 
     /** The good answer of the first copy of the author's service that gives one. */

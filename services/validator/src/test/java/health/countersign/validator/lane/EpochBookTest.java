@@ -1,42 +1,23 @@
 package health.countersign.validator.lane;
 
+import static health.countersign.ledger.LaptopConsortium.BILLING;
+import static health.countersign.ledger.LaptopConsortium.CLINIC;
+import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
+import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
+import static health.countersign.ledger.LaptopConsortium.INSURER;
 import static org.assertj.core.api.Assertions.assertThat;
-import health.countersign.ledger.Verifier;
-import health.countersign.ledger.TransactionVerdict;
-import health.countersign.ledger.Transaction;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import health.countersign.domain.Signature;
-import health.countersign.domain.Seal;
-import health.countersign.domain.Rejection;
-import health.countersign.domain.Proposal;
-import health.countersign.domain.Parties;
-import health.countersign.domain.OrganizationId;
-import java.util.Optional;
-import health.countersign.domain.Objection;
-import java.util.Map;
-import java.util.List;
-import health.countersign.domain.LedgerPosition;
-import health.countersign.ledger.LaptopEpoch;
-import health.countersign.ledger.LaptopConsortium;
-import health.countersign.domain.LaneOverlay;
-import java.time.Instant;
-import health.countersign.domain.Header;
-import health.countersign.domain.Event;
-import health.countersign.domain.EndorsedChange;
-import java.util.stream.Collectors;
-import health.countersign.domain.ChangeId;
-import health.countersign.domain.CardNumber;
-import health.countersign.domain.CardId;
-import health.countersign.domain.Bytes;
-import org.junit.jupiter.api.BeforeEach;
-import health.countersign.domain.BatchPosition;
-import health.countersign.domain.BatchCondition;
-import health.countersign.domain.Batch;
-import java.util.ArrayList;
-import health.countersign.domain.Answer;
+
 import health.countersign.domain.Amendment;
+import health.countersign.domain.Answer;
+import health.countersign.domain.Batch;
+import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchPosition;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.CardNumber;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Event;
 import health.countersign.domain.Event.BatchCommitted;
 import health.countersign.domain.Event.BatchDrafted;
 import health.countersign.domain.Event.BatchObjected;
@@ -45,17 +26,38 @@ import health.countersign.domain.Event.EpochAsked;
 import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Event.TransactionAssembled;
-import static health.countersign.ledger.LaptopConsortium.BILLING;
-import static health.countersign.ledger.LaptopConsortium.CLINIC;
-import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
-import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
-import static health.countersign.ledger.LaptopConsortium.INSURER;
+import health.countersign.domain.Header;
+import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.LedgerPosition;
+import health.countersign.domain.Objection;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Rejection;
+import health.countersign.domain.Seal;
+import health.countersign.domain.Signature;
+import health.countersign.ledger.LaptopConsortium;
+import health.countersign.ledger.LaptopEpoch;
+import health.countersign.ledger.Transaction;
+import health.countersign.ledger.TransactionVerdict;
+import health.countersign.ledger.Verifier;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** A lane's book through epochs. Whatever it assembles is judged as the ledger's readers judge it, and must stand. */
 class EpochBookTest {
     private final LaptopConsortium laptop = new LaptopConsortium("laptop");
     private final Verifier verifier = new Verifier(laptop.consortium(), laptop.ed25519());
-    private final LaneOverlay truth = LaneOverlay.genesis(0, laptop.consortium().lanes().get(0));
+    private final LaneOverlay truth =
+            LaneOverlay.genesis(0, laptop.consortium().lanes().get(0));
     private final MemoryTable table = new MemoryTable();
     private final List<Event> said = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
@@ -75,7 +77,9 @@ class EpochBookTest {
     @Test
     void whatIsEndorsedGoesOnAndGetsItsNumber() {
         Header open = endorse(addition(HOSPITAL_A));
-        enter(epoch.amend().sealing("4 of (billing-office, clinic, hospital-a, hospital-b, insurer)").agreed());
+        enter(epoch.amend()
+                .sealing("4 of (billing-office, clinic, hospital-a, hospital-b, insurer)")
+                .agreed());
 
         Batch next = commit("seal");
 
@@ -93,9 +97,10 @@ class EpochBookTest {
         submit(after.proposal());
         submit(thief.endorsed(addition(CLINIC)).proposal());
 
-        assertThat(rejections()).containsOnly(
-                Map.entry(ChangeId.of(before), new Rejection.ConsortiumChanged(3)),
-                Map.entry(after.id(), new Rejection.ConsortiumChanged(3)));
+        assertThat(rejections())
+                .containsOnly(
+                        Map.entry(ChangeId.of(before), new Rejection.ConsortiumChanged(3)),
+                        Map.entry(after.id(), new Rejection.ConsortiumChanged(3)));
         assertThat(violations).containsExactly("author-signature");
         assertThat(draft()).isEmpty();
     }
@@ -123,7 +128,11 @@ class EpochBookTest {
         seal(draft().orElseThrow(), "recovery");
         assertThat(violations).containsOnly("seal-signature");
 
-        Amendment amendment = epoch.amend().renewing(CLINIC, "seal").renewing(INSURER, "seal").renewing(BILLING, "seal").agreed();
+        Amendment amendment = epoch.amend()
+                .renewing(CLINIC, "seal")
+                .renewing(INSURER, "seal")
+                .renewing(BILLING, "seal")
+                .agreed();
         hear(new EpochAsked(amendment));
         assertThat(commit("recovery").amendment()).contains(amendment);
 
@@ -245,7 +254,10 @@ class EpochBookTest {
     /** What is assembled last; null if nothing ever was. */
     private TransactionAssembled seal(BatchDrafted drafted, String use) {
         BatchPosition position = drafted.batch();
-        epoch.epoch().members().forEach(by -> hear(new BatchSealed(new Seal(position, by, epoch.key(by, use).sign(position.message().bytes())))));
+        epoch.epoch()
+                .members()
+                .forEach(by -> hear(new BatchSealed(new Seal(
+                        position, by, epoch.key(by, use).sign(position.message().bytes())))));
         return said.stream()
                 .filter(TransactionAssembled.class::isInstance)
                 .map(TransactionAssembled.class::cast)

@@ -1,23 +1,24 @@
 package health.countersign.validator.writer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.CardNumber;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.LaneState;
+import health.countersign.domain.Parties;
+import health.countersign.ledger.LaptopConsortium;
+import health.countersign.ledger.LaptopEpoch;
+import health.countersign.ledger.LaptopLane;
 import health.countersign.ledger.Transaction;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import health.countersign.domain.Parties;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import health.countersign.ledger.LaptopLane;
-import health.countersign.ledger.LaptopEpoch;
-import health.countersign.ledger.LaptopConsortium;
-import health.countersign.domain.LaneState;
-import health.countersign.domain.Header;
-import health.countersign.domain.ChangeId;
-import health.countersign.domain.CardNumber;
-import health.countersign.domain.CardId;
-import org.junit.jupiter.api.BeforeEach;
 
 /** What a validator keeps on its disk of a lane that has gone through epochs. */
 class KeptEpochsTest {
@@ -30,7 +31,11 @@ class KeptEpochsTest {
     private final CardId card = LaptopConsortium.card(0);
     private final Header opening = first.opening(card, Parties.ALL, LaptopConsortium.HOSPITAL_A);
     private final Header handover = second.handover(
-            opening, LaptopConsortium.HOSPITAL_A, LaptopConsortium.CLINIC, LaptopConsortium.HOSPITAL_A, LaptopConsortium.INSURER);
+            opening,
+            LaptopConsortium.HOSPITAL_A,
+            LaptopConsortium.CLINIC,
+            LaptopConsortium.HOSPITAL_A,
+            LaptopConsortium.INSURER);
 
     @BeforeEach
     void keep() {
