@@ -10,7 +10,7 @@ import java.util.Set;
  *
  * @param state {@code submitted}, {@code pending}, {@code endorsed}, then {@code committed}, {@code rejected} or
  *     {@code expired}
- * @param replacedBy the change that proposes the same again, after this one expired
+ * @param replacedBy the change that proposes the same again, after this one expired or was overtaken
  * @param json all that the service says of it, such as {@code approvals}, {@code awaiting}, {@code receipt}
  */
 public record Proposal(
