@@ -15,6 +15,7 @@ import health.countersign.member.cite.ClaimCitations;
 import health.countersign.member.fhir.CardJoiner;
 import health.countersign.member.fhir.FhirApi;
 import health.countersign.member.fhir.FhirSettings;
+import health.countersign.member.http.Certificates;
 import health.countersign.member.http.MemberApi;
 import health.countersign.member.http.Scopes;
 import health.countersign.member.identity.Arrivals;
@@ -81,6 +82,7 @@ public final class Member {
             InstantSource clock,
             Optional<OutboundSettings> outbound,
             FhirSettings fhir,
+            Certificates certificates,
             Supplier<Future<List<String>>> away) {}
 
     private final Vertx vertx;
@@ -144,7 +146,16 @@ public final class Member {
         ReadsElsewhere elsewhere = new ReadsElsewhere(vertx, outbound(), Scopes.READS);
         Sentences sentences = new Sentences(rules.catalogue());
         this.api = new MemberApi(new MemberApi.Inside(
-                self, work, way, elsewhere, arrivals, tools.ledger(), tools.clock(), sentences, amendments));
+                self,
+                work,
+                way,
+                elsewhere,
+                arrivals,
+                tools.ledger(),
+                tools.clock(),
+                sentences,
+                amendments,
+                tools.certificates()));
         this.fhir = new FhirApi(new FhirApi.Inside(self, work, way, arrivals, tools.clock(), sentences), tools.fhir());
     }
 

@@ -4,6 +4,7 @@ import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.fhir.OutcomeForm;
+import health.countersign.member.http.Certificates;
 import health.countersign.member.http.Gate;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.KeyDirectory;
@@ -167,6 +168,7 @@ public final class MemberVerticle extends VerticleBase {
                         platform.clock(),
                         settings.auth().outbound(),
                         settings.fhir(),
+                        new Certificates(settings.http(), settings.kafka()),
                         platform.health()::away));
         return member;
     }

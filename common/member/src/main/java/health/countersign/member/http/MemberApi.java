@@ -27,6 +27,8 @@ public final class MemberApi {
     private final NamelessReadsApi namelessReads;
     private final CitationApi cite;
     private final ProofApi prove;
+    private final AmendmentApi amendments;
+    private final EpochApi epochs;
 
     /** What submissions go through. */
     public record Way(ClaimCitations citations, Submitter submitter) {}
@@ -41,7 +43,8 @@ public final class MemberApi {
             Ledger ledger,
             InstantSource clock,
             Sentences sentences,
-            AmendmentDesk amendments) {}
+            AmendmentDesk amendments,
+            Certificates certificates) {}
 
     public MemberApi(Inside inside) {
         MemberIdentity self = inside.self();
@@ -55,11 +58,13 @@ public final class MemberApi {
         this.namelessReads = new NamelessReadsApi(self, work, inside.readsElsewhere(), recorder);
         this.cite = new CitationApi(self, work, inside.arrivals(), clock, recorder);
         this.prove = new ProofApi(self, work, inside.ledger(), recorder);
+        this.amendments = new AmendmentApi(inside, recorder);
+        this.epochs = new EpochApi(self, work, inside.amendments());
     }
 
     /** The OpenAPI document of all endpoints. */
     public static ObjectNode document() {
-        return ApiDocument.beside(MemberApi.class, "schemas.yaml", "reports.yaml");
+        return ApiDocument.beside(MemberApi.class, "schemas.yaml", "reports.yaml", "consortium.yaml");
     }
 
     /** Adds that document, and the page that shows it. */
@@ -70,6 +75,7 @@ public final class MemberApi {
     /** Adds what is open to callers without a token. */
     public void mountOpen(Router router) {
         prove.mountOpen(router);
+        amendments.mountOpen(router);
         TraceApi.mountOpen(router);
     }
 
@@ -81,5 +87,7 @@ public final class MemberApi {
         namelessReads.mount(router);
         cite.mount(router);
         prove.mount(router);
+        amendments.mount(router);
+        epochs.mount(router);
     }
 }

@@ -26,6 +26,7 @@ tags:
   - {name: Proposals, description: "Submitted changes, and what the other organizations answered."}
   - {name: Citations, description: "Proofs of single fields of an entry, for organizations that may not read all of it."}
   - {name: Proofs, description: "All that is needed to check a record without believing this service."}
+  - {name: Consortium, description: "Members, keys and terms, and the amendments that change them."}
   - {name: Catalogue, description: The meaning of codes.}
 
 paths:
@@ -501,6 +502,139 @@ paths:
         "200":
           description: The file.
           content: {application/json: {schema: {$ref: "#/components/schemas/Consortium"}}}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/consortium/amendments:
+    get:
+      operationId: listAmendments
+      tags: [Consortium]
+      summary: List the amendments
+      description: |
+        Returns what has changed since the consortium file, with the signatures that show it, and the forms that this
+        service can read. It is open to everybody.
+      security: []
+      responses:
+        "200":
+          description: The amendments.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Amendments"}}}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: signAmendment
+      tags: [Consortium]
+      summary: Pass on signatures of an amendment
+      description: |
+        Tells all members of an amendment and its signatures, and adds those that they have given. Once it counts, the
+        lanes enter it by themselves. You can repeat the request.
+      security: [{token: ["cards:write"]}]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/Amendment"}}}
+      responses:
+        "200":
+          description: Where the amendment stands.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Ballot"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "409":
+          description: |
+            `amendment-outdated`: it does not follow the version that holds now. Draft it again.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "422":
+          description: |
+            `amendment-flawed`: it says what no amendment may say; `detail` tells what.
+            `amendment-unsigned`: no member has signed it with the recovery key that it has now.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/consortium/amendments/preview:
+    post:
+      operationId: previewAmendment
+      tags: [Consortium]
+      summary: Find the cards that an amendment would hinder
+      description: |
+        Returns the cards on which a section could no longer be written and approved. The amendment needs no signature,
+        and nobody else is told of it. Each card in the answer is recorded as read.
+      security: [{token: ["cards:read"]}]
+      parameters: [$ref: "#/components/parameters/Purpose"]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/Amendment"}}}
+      responses:
+        "200":
+          description: The cards, by section.
+          content: {application/json: {schema: {$ref: "#/components/schemas/AmendmentPreview"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "409":
+          description: |
+            `amendment-outdated`: it does not follow the version that holds now. Draft it again.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "422":
+          description: |
+            `amendment-flawed`: it says what no amendment may say; `detail` tells what.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/consortium/status:
+    get:
+      operationId: readStatus
+      tags: [Consortium]
+      summary: See how the consortium is
+      description: |
+        Returns the members with the age of their keys, amendments that wait for signatures, the version of each lane,
+        who is silent, what waits for whom, and when this service's certificates end. It names no card.
+      security: [{token: ["cards:read"]}]
+      responses:
+        "200":
+          description: The status.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ConsortiumStatus"}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/consortium/epochs:
+    get:
+      operationId: listEpochDrafts
+      tags: [Consortium]
+      summary: List the epochs that wait for seals
+      description: |
+        An *epoch* is the transaction with which a lane enters an amendment. Services seal it by themselves. If too many
+        seal keys are lost, `countersign consortium unlock` reads the drafts here, and seals them with a recovery key.
+      security: [{token: ["cards:read"]}]
+      responses:
+        "200":
+          description: The version of each lane, and its draft if it has one.
+          content: {application/json: {schema: {$ref: "#/components/schemas/EpochDrafts"}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/consortium/epochs/seals:
+    post:
+      operationId: sealEpoch
+      tags: [Consortium]
+      summary: Pass on a seal of an epoch
+      description: |
+        Takes a seal that was made with this organization's recovery key. You can repeat the request.
+      security: [{token: ["cards:write"]}]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/RecoverySeal"}}}
+      responses:
+        "204": {description: The validators are told.}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "409":
+          description: |
+            `draft-outdated`: no such draft waits on the lane now. Read the drafts again.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "422":
+          description: |
+            `seal-invalid`: the signature is not that of the recovery key.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         default: {$ref: "#/components/responses/Problem"}
 
   /v1/cards/{card}/proof:

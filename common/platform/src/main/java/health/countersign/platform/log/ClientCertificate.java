@@ -20,10 +20,10 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
  * @param expires from when on brokers refuse it
  * @param place the file that it is in, or "the settings"
  */
-record ClientCertificate(String subject, Instant expires, String place) {
+public record ClientCertificate(String subject, Instant expires, String place) {
 
     /** The one that these settings name; empty if they name none, or none that can be read now. */
-    static Optional<ClientCertificate> of(KafkaSettings settings) {
+    public static Optional<ClientCertificate> of(KafkaSettings settings) {
         ConfigDef known = new ConfigDef().withClientSslSupport();
         try (DefaultSslEngineFactory stores = new DefaultSslEngineFactory()) {
             stores.configure(new AbstractConfig(known, settings.common(), false).values());

@@ -78,12 +78,24 @@ public final class RouteMatrix {
         known.put("GET /v1/cards/:card/reads/:organization", this::nameless);
         known.put("GET /v1/reads/unclaimed", () -> own(HttpMethod.GET, "/v1/reads/unclaimed", 200));
         addProposals();
+        addConsortium();
         known.put("GET /v1/cards/:card/changes/:change/citation", this::cited);
         known.put("GET /v1/cards/:card/citation", this::referred);
         known.putAll(FhirEndpoints.rows(
                 (method, path, status) -> visitors.forEach(visitor -> add(visitor, method, path, status)),
                 this::own,
                 section -> secrets.reads(service, section, Parties.ALL)));
+    }
+
+    private void addConsortium() {
+        String amendments = "/v1/consortium/amendments";
+        known.put("GET " + amendments, () -> everybody(amendments));
+        for (String path : List.of("/v1/consortium/status", "/v1/consortium/epochs")) {
+            known.put("GET " + path, () -> own(HttpMethod.GET, path, 200));
+        }
+        for (String path : List.of(amendments, amendments + "/preview", "/v1/consortium/epochs/seals")) {
+            known.put("POST " + path, () -> own(HttpMethod.POST, path, 400));
+        }
     }
 
     private void addProposals() {

@@ -158,7 +158,7 @@ final class UnlockCommand extends FoundingStep {
                 .put("signature", signature.base64())
                 .toBuffer();
         Reply reply = caller.reply(api -> api.post(EPOCHS + "/seals", body, Optional.empty()));
-        if (reply.isDone() || !reply.isRetryable()) {
+        if (reply.isDone() || !(reply.isRetryable() || reply.code().equals("draft-outdated"))) {
             CallerOptions.done(reply);
             sealed.add(position.message());
             console.line("sealed lane " + position.lane());

@@ -1,0 +1,100 @@
+package health.countersign.member.http;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.Digest;
+import health.countersign.domain.Event.BatchDrafted;
+import health.countersign.domain.Fields;
+import health.countersign.domain.Seal;
+import health.countersign.domain.Signature;
+import health.countersign.member.amend.AmendmentDesk;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.identity.Work;
+import health.countersign.member.store.Amendments;
+import health.countersign.member.store.Session;
+import health.countersign.platform.http.JsonBody;
+import health.countersign.platform.http.Problem;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The endpoints with which an organization seals epochs with its recovery key, which no service has. */
+final class EpochApi {
+    private final MemberIdentity self;
+    private final Work work;
+    private final AmendmentDesk desk;
+
+    EpochApi(MemberIdentity self, Work work, AmendmentDesk desk) {
+        this.self = self;
+        this.work = work;
+        this.desk = desk;
+    }
+
+    void mount(Router router) {
+        router.get("/v1/consortium/epochs").handler(this::lanes);
+        router.post("/v1/consortium/epochs/seals").handler(this::seal);
+    }
+
+    private void lanes(RoutingContext context) {
+        Requests.own(context, Scopes.READ, self.id());
+        work.read(session -> IntStream.range(0, self.document().lanes())
+                        .mapToObj(new Amendments(session)::version)
+                        .toList())
+                .compose(versions -> ReadApi.json(lanes(versions)).send(context))
+                .onFailure(context::fail);
+    }
+
+    private ObjectNode lanes(List<Long> versions) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        ArrayNode lanes = body.putArray("lanes");
+        for (int lane = 0; lane < versions.size(); lane++) {
+            ObjectNode node = lanes.addObject().put("lane", lane).put("version", versions.get(lane));
+            desk.epochDraft(lane).ifPresent(draft -> node.put("draft", draft.transaction()));
+        }
+        return body;
+    }
+
+    private void seal(RoutingContext context) {
+        Requests.own(context, Scopes.WRITE, self.id());
+        JsonBody.fields(context)
+                .map(this::seal)
+                .compose(seal -> work.read(session -> verified(session, seal)))
+                .compose(desk::seal)
+                .compose(v -> context.response().setStatusCode(204).end())
+                .onFailure(context::fail);
+    }
+
+    private Seal seal(Fields fields) {
+        int lane = fields.index("lane", self.document().lanes() - 1);
+        Digest message = fields.value("message", Digest::new);
+        Signature signature = fields.value("signature", Signature::new);
+        fields.end();
+        return desk.epochDraft(lane)
+                .map(BatchDrafted::batch)
+                .filter(draft -> draft.message().equals(message))
+                .map(draft -> new Seal(draft, self.id(), signature))
+                .orElseThrow(() -> Problem.of(
+                                409,
+                                "draft-outdated",
+                                "Draft not known",
+                                "No such draft of an epoch waits on this lane now. Read the drafts again.")
+                        .exception());
+    }
+
+    private Seal verified(Session session, Seal seal) {
+        byte[] message = seal.batch().message().bytes();
+        return self.rules(session, seal.batch().lane())
+                .document()
+                .organization(self.id())
+                .filter(own -> self.signatures().verifies(own.keys().recovery(), message, seal.signature()))
+                .map(own -> seal)
+                .orElseThrow(() -> Problem.of(
+                                422,
+                                "seal-invalid",
+                                "Invalid seal",
+                                "The signature is not that of the recovery key that this organization has on the lane.")
+                        .exception());
+    }
+}

@@ -1,0 +1,128 @@
+package health.countersign.member.view;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Role;
+import health.countersign.member.charter.History;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.store.Amendments;
+import health.countersign.member.store.Hearing;
+import health.countersign.member.store.Hearing.Heard;
+import health.countersign.member.store.ProposalState;
+import health.countersign.member.store.Proposals;
+import health.countersign.member.store.Session;
+import health.countersign.member.store.StoredProposal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** How a consortium is, as one organization sees it: who is a member, who is silent, what waits. It names no card. */
+public final class StatusReport {
+    /** Who has not answered for so long is silent. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final int MOST_UNANSWERED = 1_000;
+
+    private final MemberIdentity self;
+    private final ProposalReport proposals;
+    private final Session session;
+    private final Epoch epoch;
+
+    public StatusReport(MemberIdentity self, ProposalReport proposals, Session session) {
+        this.self = self;
+        this.proposals = proposals;
+        this.session = session;
+        this.epoch = self.epoch();
+    }
+
+    public ObjectNode at(Instant now) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        body.put("organization", self.id().value())
+                .put("at", now.toEpochMilli())
+                .put("version", epoch.version());
+        epoch.forms().forEach(body.putArray("forms")::add);
+        ArrayNode members = body.putArray("members");
+        epoch.document().organizations().forEach(member -> member(members.addObject(), member, now));
+        ArrayNode lanes = body.putArray("lanes");
+        for (int lane = 0; lane < epoch.document().lanes(); lane++) {
+            lanes.addObject().put("lane", lane).put("version", new Amendments(session).version(lane));
+        }
+        waiting(body.putArray("waiting"), now);
+        return body;
+    }
+
+    private void member(ObjectNode node, Organization member, Instant now) {
+        node.put("id", member.id().value()).put("name", member.name());
+        member.roles().stream().map(Role::value).sorted().forEach(node.putArray("roles")::add);
+        ObjectNode keys = node.putObject("keys");
+        member.keys().tree().forEach((use, key) -> keys.put(use, key.toString()));
+        long version = new History(self.consortium(), epoch).keysSince(member);
+        node.put("keysVersion", version);
+        since(version).ifPresent(time -> node.put("keysSince", time.toEpochMilli()));
+        Optional<Heard> heard = new Hearing(session).last(member.id());
+        heard.ifPresent(last -> node.put("lastHeard", last.at().toEpochMilli()));
+        silentSince(member.id(), heard, now).ifPresent(time -> node.put("silentSince", time.toEpochMilli()));
+    }
+
+    /** Nothing says when a consortium was founded: its first proposal stands for that. */
+    private Optional<Instant> since(long version) {
+        return version == 1
+                ? new Hearing(session).first()
+                : new Amendments(session)
+                        .entered(0).stream()
+                                .filter(entered -> entered.version() == version)
+                                .map(Amendments.Entered::applied)
+                                .findFirst();
+    }
+
+    /** The first proposal that could have used its answer, of those that came after its last word. */
+    private Optional<Instant> silentSince(OrganizationId member, Optional<Heard> heard, Instant now) {
+        long joined = epoch.all().stream()
+                .filter(each -> each.members().contains(member))
+                .findFirst()
+                .orElseThrow()
+                .version();
+        Instant from = heard.map(Heard::at)
+                .or(() -> joined == 1 ? Optional.empty() : since(joined))
+                .orElse(Instant.EPOCH);
+        return new Hearing(session)
+                .after(heard.map(Heard::ord).orElse(0L), from, now.minus(PATIENCE), MOST_UNANSWERED).stream()
+                        .flatMap(change -> new Proposals(session).find(change).stream())
+                        .filter(proposal -> asks(proposal.header(), member))
+                        .findFirst()
+                        .flatMap(StoredProposal::appended);
+    }
+
+    private boolean asks(Header header, OrganizationId member) {
+        return epoch.canApprove(header.section(), header.parties(), header.author())
+                && epoch.resolve(header.section(), header.parties(), header.author())
+                        .organizations()
+                        .contains(member);
+    }
+
+    /** One item for each section and each set of organizations whose answers could decide, the oldest first. */
+    private void waiting(ArrayNode list, Instant now) {
+        Map<List<Object>, ObjectNode> items = new HashMap<>();
+        for (StoredProposal.Summary open : new Proposals(session).undecided(now.plus(PATIENCE))) {
+            Set<OrganizationId> awaited = open.state() == ProposalState.ENDORSED
+                    ? Set.of()
+                    : proposals.awaited(
+                            session, new Proposals(session).find(open.change()).orElseThrow());
+            ObjectNode item = items.computeIfAbsent(List.of(open.section(), awaited), first -> {
+                ObjectNode node = list.addObject().put("section", open.section().wire());
+                awaited.stream().map(OrganizationId::value).forEach(node.putArray("awaiting")::add);
+                return node.put("since", open.appended().orElse(now).toEpochMilli());
+            });
+            item.put("changes", item.path("changes").asLong() + 1);
+        }
+    }
+}

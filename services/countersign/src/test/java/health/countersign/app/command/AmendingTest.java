@@ -1,0 +1,283 @@
+package health.countersign.app.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.app.CountersignMain;
+import health.countersign.app.console.Exit;
+import health.countersign.domain.Amendment;
+import health.countersign.domain.Batch;
+import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.Consortium;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.ledger.ConsortiumFile;
+import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.LaneTransactions;
+import health.countersign.member.charter.AmendmentFile;
+import health.countersign.member.charter.Drafting;
+import health.countersign.member.charter.EpochDrafts;
+import health.countersign.member.charter.History;
+import health.countersign.member.keys.KeyDirectory;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands that amend a consortium, in the directory of {@code consortium init}. */
+class AmendingTest {
+    private static final Pattern FINGERPRINT = Pattern.compile("Fingerprint of this amendment: (\\w+)");
+    private static final OrganizationId CLINIC = new OrganizationId("clinic");
+
+    @TempDir
+    private Path root;
+
+    private Consortium founded;
+    private PlayedService service;
+
+    private record Said(int exit, String text) {
+        Said is(int expected, String... words) {
+            assertThat(exit).as(text).isEqualTo(expected);
+            Stream.of(words).forEach(word -> assertThat(text).contains(word));
+            return this;
+        }
+
+        String fingerprint() {
+            return FINGERPRINT.matcher(text).results().findFirst().orElseThrow().group(1);
+        }
+    }
+
+    @BeforeEach
+    void found() throws IOException {
+        run("consortium init @data --services https://{organization}.example").is(Exit.OK);
+        founded = ConsortiumFile.read(root.resolve("data/consortium.json"), Ed25519.preferred());
+        service = new PlayedService(founded);
+        try (Stream<Path> all = Files.walk(root.resolve("data/organizations"))) {
+            for (Path file :
+                    all.filter(each -> each.toString().endsWith(".yaml")).toList()) {
+                int port = file.endsWith("clinic/validator.yaml") ? service.port() : 0;
+                Files.writeString(
+                        file, Files.readString(file).replaceFirst("(management:\\s+port: )\\d+", "$1" + port));
+            }
+        }
+    }
+
+    @AfterEach
+    void close() {
+        service.close();
+    }
+
+    @Test
+    void theFirstAmendmentComesBeforeAllOthersAndNeedsEverybody() throws IOException {
+        for (String change : List.of("--new-keys", "--seal any(role:medical)", "--policy medical=all(role:medical)")) {
+            as("clinic", "amend " + change).is(Exit.USAGE, "the first amendment is still to be made");
+        }
+        assertThat(root.resolve("data/organizations/clinic/keys/later.key")).doesNotExist();
+        String fingerprint =
+                as("clinic", "amend").is(Exit.OK, "stay as they are").fingerprint();
+        Path draft = root.resolve("data/amendment.json");
+        String unsigned = Files.readString(draft);
+
+        as("insurer", "agree").is(Exit.NO, "no amendment waits");
+        as("clinic", "agree @data/amendment.json").is(Exit.NO, "Nobody has signed", "--fingerprint " + fingerprint);
+        as("clinic", "agree @data/amendment.json --fingerprint " + "0".repeat(64))
+                .is(Exit.NO, "another fingerprint");
+        assertThat(draft).hasContent(unsigned);
+        as("clinic", "agree @data/amendment.json --fingerprint " + fingerprint)
+                .is(Exit.OK, "Missing: billing-office, hospital-a, hospital-b, insurer");
+        as("insurer", "agree").is(Exit.NO, "Signed by clinic", fingerprint);
+    }
+
+    @Test
+    void nobodySignsNewFormsWhileAProgramCannotReadThem() {
+        String agree = "agree @data/amendment.json --fingerprint "
+                + as("clinic", "amend").fingerprint();
+
+        service.instead.put("/version", "");
+        as("clinic", agree).is(Exit.NO, "validator.yaml", "Upgrade it first");
+        as("insurer", agree + " --program http://127.0.0.1:" + service.port()).is(Exit.NO, "Upgrade it first");
+        as("insurer", agree + " --program nowhere").is(Exit.USAGE, "is not an address");
+        service.instead.put("/v1/consortium/amendments", "");
+        as("insurer", agree).is(Exit.NO, "knows no amendments");
+    }
+
+    @Test
+    void anAmendmentThatAServiceInventsIsNotBelieved() {
+        Amendment unsigned = new Drafting(Epoch.first(founded)).amendment();
+        service.instead.put(
+                "/v1/consortium/amendments", CanonicalJson.text(Map.of("amendments", List.of(unsigned.tree()))));
+
+        as("clinic", "amend --remove insurer").is(Exit.NO, "is not to be believed");
+        as("clinic", "status").is(Exit.NO, "is not to be believed");
+    }
+
+    @Test
+    void whatCannotBeAnAmendmentIsToldAtOnce() {
+        first();
+
+        as("clinic", "amend").is(Exit.USAGE, "would change nothing");
+        as("clinic", "amend --remove nobody").is(Exit.USAGE, "nobody is not a member");
+        as("clinic", "amend --remove insurer").is(Exit.USAGE, "nobody can satisfy", "in the same amendment");
+        as("clinic", "amend --policy dental=any(role:medical)").is(Exit.USAGE, "'dental' is not one of");
+        as("clinic", "amend --seal any(").is(Exit.USAGE);
+        as("clinic", "amend --readers medical=billing").is(Exit.USAGE, "whoever writes a section reads it");
+        as("clinic", "amend --new-keys --offline @elsewhere").is(Exit.USAGE, "is not in", "--lost-keys");
+        as("clinic", "amend --remove clinic --out @data/consortium.json").is(Exit.USAGE, "is not an amendment file");
+        as("clinic", "amend --remove insurer --policy billing=any(role:medical) --readers medical=medical,billing")
+                .is(
+                        Exit.OK,
+                        "insurer leaves",
+                        "sealed by 3 of (billing-office, clinic, hospital-a, hospital-b), instead of",
+                        "New readers of the section medical on their cards: billing-office");
+    }
+
+    @Test
+    void keysThatWereMadeTwiceStillSignTheFirstDraft() throws IOException {
+        first();
+        String fingerprint = as("clinic", "amend --new-keys --out @one.json")
+                .is(Exit.OK, "clinic gets new keys, and is at https://clinic.example")
+                .fingerprint();
+        assertThat(as("clinic", "amend --new-keys --out @two.json").fingerprint())
+                .isNotEqualTo(fingerprint);
+
+        agree("@one.json", fingerprint, "clinic", "insurer", "hospital-a");
+
+        Organization.Keys keys =
+                service.epoch().document().organization(CLINIC).orElseThrow().keys();
+        KeyDirectory directory = new KeyDirectory(root.resolve("data/organizations/clinic/keys"), Ed25519.preferred());
+        assertThat(service.epoch().version()).isEqualTo(3);
+        assertThat(directory.ring().of(keys)).isPresent();
+        as("hospital-b", "agree @one.json --fingerprint " + fingerprint).is(Exit.OK, "in force already");
+        as("hospital-b", "agree @two.json").is(Exit.NO, "draft it again");
+    }
+
+    @Test
+    void keysThatSomebodyElseMadeInOurNameAreShownAsUnprovenAndNotSigned() {
+        first();
+        String fingerprint =
+                as("clinic", "amend --lost-keys --offline @elsewhere").fingerprint();
+        String agree = "agree @data/amendment.json --fingerprint " + fingerprint;
+
+        as("clinic", agree).is(Exit.USAGE, "do not sign it unless you made that key");
+        as("clinic", agree + " --offline @elsewhere").is(Exit.OK, "signed with your new key only");
+        agree("@data/amendment.json", fingerprint, "insurer", "hospital-a", "hospital-b");
+        as("billing-office", "agree").is(Exit.NO, "Without the old recovery key: clinic", "Missing: billing-office");
+        assertThat(service.epoch().version()).isEqualTo(2);
+    }
+
+    @Test
+    void aNewcomerSignsAtHomeAndLearnsOnlyAddressesThatAMemberSigned() throws IOException {
+        first();
+        run("consortium prepare @new --id hospice --name Hospice --role medical --url https://hospice.example");
+        String fingerprint =
+                as("clinic", "amend --add @new/hospice.member.json").fingerprint();
+        String draft = Files.readString(root.resolve("data/amendment.json"));
+        Files.writeString(root.resolve("changed.json"), draft.replace("insurer.example", "evil.example"));
+
+        run("consortium join @new @changed.json").is(Exit.USAGE, "not those that a member signed");
+        run("consortium join @new @data/amendment.json").is(Exit.NO, "hospice joins", "at https://insurer.example");
+        assertThat(root.resolve("new/consortium.json")).doesNotExist();
+        run("consortium join @new @data/amendment.json --fingerprint " + fingerprint)
+                .is(Exit.OK);
+        agree("@new/amendment.json", fingerprint, "clinic", "insurer", "hospital-a");
+
+        assertThat(service.epoch().document().sealPolicy().text())
+                .startsWith("4 of (")
+                .contains("hospice");
+        assertThat(root.resolve("new/consortium.json")).hasSameBinaryContentAs(root.resolve("data/consortium.json"));
+        assertThat(root.resolve("new/organizations/hospice/medical.yaml"))
+                .content()
+                .contains("clinic: https://clinic.example");
+        assertThat(root.resolve("new/organizations/hospice/jwks-insurer-service.json"))
+                .hasSameBinaryContentAs(root.resolve("data/organizations/clinic/jwks-insurer-service.json"));
+    }
+
+    @Test
+    void offlineKeysSealNothingButTheEpochOfAnAmendmentThatCounts() {
+        first();
+        Epoch before = Epoch.first(founded);
+        Amendment agreed = service.epoch().amendment().orElseThrow();
+        AmendmentFile file = new AmendmentFile(new History(founded, before), agreed, Optional.empty());
+        Function<Optional<Amendment>, String> draft = carried -> new LaneTransactions(before.document())
+                .draft(
+                        founded.lanes().get(0),
+                        new Batch(
+                                before.document().version(),
+                                0,
+                                1,
+                                founded.lanes().get(0),
+                                1,
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                carried))
+                .text();
+        BiPredicate<Integer, String> sealed = (lane, text) ->
+                EpochDrafts.of(file, lane, text, Ed25519.preferred()).isPresent();
+
+        assertThat(sealed.test(0, draft.apply(Optional.of(agreed)))).isTrue();
+        assertThat(sealed.test(1, draft.apply(Optional.of(agreed)))).isFalse();
+        assertThat(List.of(draft.apply(Optional.of(agreed.signedBy(List.of()))), draft.apply(Optional.empty()), "{}"))
+                .noneMatch(text -> sealed.test(0, text));
+    }
+
+    @Test
+    void statusNamesWhoIsSilentWhatWaitsAndWhichCertificateEnds() {
+        service.instead.put("/v1/consortium/status", """
+                {"organization": "clinic", "at": 864000000, "pending": [],
+                 "members": [{"id": "clinic", "lastHeard": 863995000}, {"id": "insurer", "silentSince": 604800000}],
+                 "waiting": [{"section": "billing", "awaiting": ["insurer"], "changes": 7, "since": 604800000}],
+                 "certificates": [{"use": "kafka", "subject": "CN=clinic", "ends": 1728000000}]}""");
+
+        run("status --dir @data --as clinic --url http://127.0.0.1:" + service.port())
+                .is(
+                        Exit.NO,
+                        "last heard 5 seconds ago",
+                        "SILENT since 1970-01-08T00:00:00Z, for 3 days",
+                        "7 changes of the section billing, for insurer",
+                        "CN=clinic ends 1970-01-21T00:00:00Z, in 10 days");
+    }
+
+    private void first() {
+        String fingerprint = as("clinic", "amend").fingerprint();
+        agree("@data/amendment.json", fingerprint, "clinic");
+        agree("", fingerprint, "billing-office", "hospital-a", "hospital-b", "insurer");
+    }
+
+    private void agree(String file, String fingerprint, String... members) {
+        Stream.of(members)
+                .forEach(id -> as(id, "agree %s --fingerprint %s".formatted(file, fingerprint))
+                        .is(Exit.OK));
+    }
+
+    private Said as(String id, String command) {
+        return run(
+                "consortium %s --dir @data --as %s --url http://127.0.0.1:%d".formatted(command, id, service.port()));
+    }
+
+    /** A word that begins with {@code @} is a path in this test's directory. */
+    private Said run(String command) {
+        StringWriter said = new StringWriter();
+        int exit = CountersignMain.commandLine()
+                .setOut(new PrintWriter(said))
+                .setErr(new PrintWriter(said))
+                .execute(Stream.of(command.split(" +"))
+                        .map(word -> word.startsWith("@")
+                                ? root.resolve(word.substring(1)).toString()
+                                : word)
+                        .toArray(String[]::new));
+        return new Said(exit, said.toString());
+    }
+}

@@ -1,0 +1,92 @@
+package health.countersign.app.command;
+
+import health.countersign.domain.Amendment;
+import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.Consortium;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Event.AmendmentSigned;
+import health.countersign.domain.Form;
+import health.countersign.json.JsonLimits;
+import health.countersign.json.StrictJson;
+import health.countersign.ledger.Ballot;
+import health.countersign.ledger.Ballots;
+import health.countersign.ledger.Ed25519;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Stands for the services of all members: it hears amendments, and enters each as soon as it counts. */
+final class PlayedService implements AutoCloseable {
+    /** Answers that replace the true ones, by path; an empty one is 404. */
+    final Map<String, String> instead = new ConcurrentHashMap<>();
+
+    private final Vertx vertx = Vertx.vertx();
+    private final Ballots ballots;
+    private final int port;
+    private volatile Epoch epoch;
+
+    PlayedService(Consortium consortium) {
+        epoch = Epoch.first(consortium);
+        ballots = new Ballots(epoch, Ed25519.preferred());
+        port = vertx.createHttpServer()
+                .requestHandler(request -> request.body().onSuccess(body -> serve(request, body)))
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+    }
+
+    int port() {
+        return port;
+    }
+
+    Epoch epoch() {
+        return epoch;
+    }
+
+    private void serve(HttpServerRequest request, Buffer body) {
+        String answer = Optional.ofNullable(instead.get(request.path()))
+                .orElseGet(() -> CanonicalJson.text(answer(request.method() + " " + request.path(), body)));
+        request.response().setStatusCode(answer.isEmpty() ? 404 : 200).end(answer);
+    }
+
+    private Map<String, Object> answer(String route, Buffer body) {
+        return switch (route) {
+            case "GET /version" -> Map.of("forms", Form.known());
+            case "GET /v1/consortium/amendments" ->
+                Map.of(
+                        "forms",
+                        Form.known(),
+                        "amendments",
+                        epoch.amendments().stream().map(Amendment::tree).toList());
+            case "POST /v1/consortium/amendments" ->
+                hear(Amendment.of(StrictJson.read(body.getBytes(), JsonLimits.BODY)));
+            case "POST /v1/consortium/amendments/preview" -> Map.of("stranded", List.of());
+            default ->
+                Map.of(
+                        "pending",
+                        ballots.after(epoch).stream().map(PlayedService::tree).toList());
+        };
+    }
+
+    private Map<String, Object> hear(Amendment amendment) {
+        ballots.hear(new AmendmentSigned(amendment));
+        Ballot ballot = ballots.find(amendment.fingerprint()).orElseThrow();
+        if (ballot.counts()) {
+            epoch = epoch.next(ballot.amendment());
+        }
+        return tree(ballot);
+    }
+
+    private static Map<String, Object> tree(Ballot ballot) {
+        return Map.of("amendment", ballot.amendment().tree());
+    }
+
+    @Override
+    public void close() {
+        vertx.close().await();
+    }
+}
