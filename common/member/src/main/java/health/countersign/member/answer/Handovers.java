@@ -1,5 +1,6 @@
 package health.countersign.member.answer;
 
+import health.countersign.domain.CardId;
 import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
@@ -10,8 +11,11 @@ import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.store.Cards;
 import health.countersign.member.store.Changes;
+import health.countersign.member.store.ContentState;
 import health.countersign.member.store.Entries;
 import health.countersign.member.store.MissingContents;
+import health.countersign.member.store.PartialCards;
+import health.countersign.member.store.PartialCards.Why;
 import health.countersign.member.store.Session;
 import health.countersign.member.store.Touches;
 
@@ -31,11 +35,15 @@ public final class Handovers {
                         .parties(header.card())
                         .filter(now -> !now.equals(header.parties()))
                         .isPresent()
-                && new Touches(session)
-                        .current(header.card(), TouchKey.structural(header.card(), TouchKey.CARD))
-                        .flatMap(new Changes(session)::find)
-                        .flatMap(last -> last.evidence().header().handover())
-                        .isPresent();
+                && wasHandedOver(session, header.card());
+    }
+
+    private static boolean wasHandedOver(Session session, CardId card) {
+        return new Touches(session)
+                .current(card, TouchKey.structural(card, TouchKey.CARD))
+                .flatMap(new Changes(session)::find)
+                .flatMap(last -> last.evidence().header().handover())
+                .isPresent();
     }
 
     /** Whether a handover lets an organization read what was written into a section before. */
@@ -45,15 +53,29 @@ public final class Handovers {
 
     /** A handover is committed: what it opens to this organization is missing, and is asked of the other readers. */
     public void commit(Header header, Handover handover) {
-        Cards cards = new Cards(session);
-        cards.handOver(header.card(), Parties.of(handover.parties()));
+        CardId card = header.card();
+        new Cards(session).handOver(card, Parties.of(handover.parties()));
+        PartialCards partial = new PartialCards(session);
         if (handover.parties().contains(self.id())) {
             new Changes(session)
-                    .ofCard(header.card())
+                    .ofCard(card)
                     .forEach(earlier -> want(earlier.evidence().proposal(), handover));
+            partial.remove(card, Why.NO_LONGER_PARTY);
+            if (handover.history()) {
+                partial.remove(card, Why.HISTORY_NOT_SHARED);
+            } else if (!self.isAmong(header.parties())) {
+                partial.add(card, Why.HISTORY_NOT_SHARED);
+            }
         } else if (self.isAmong(header.parties())) {
-            cards.leave(header.card());
+            partial.add(card, Why.NO_LONGER_PARTY);
         }
+    }
+
+    /** Whether a card was handed over, and what it opened to this organization is still on its way. */
+    boolean isArriving(CardId card) {
+        return wasHandedOver(session, card)
+                && new MissingContents(session)
+                        .of(card).stream().anyMatch(missing -> missing.why() != ContentState.DAMAGED);
     }
 
     private void want(Proposal earlier, Handover handover) {

@@ -3,11 +3,13 @@ package health.countersign.member.answer;
 import health.countersign.domain.Answer;
 import health.countersign.domain.Basis;
 import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Finding;
+import health.countersign.domain.Form;
 import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
 import health.countersign.ledger.Rules;
@@ -25,6 +27,7 @@ import health.countersign.member.store.Proposals;
 import health.countersign.member.store.Session;
 import health.countersign.member.store.StoreException;
 import health.countersign.member.store.StoredProposal;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -35,6 +38,9 @@ import org.slf4j.LoggerFactory;
 /** Takes sound proposals from the log into the store and answers those that wait for this organization. */
 public final class Reviewer {
     private static final Logger LOG = LoggerFactory.getLogger(Reviewer.class);
+
+    /** After so long a change is judged by what is here; its author says it again until it has an answer. */
+    private static final Duration HISTORY_ARRIVES = Duration.ofMinutes(10);
 
     private final MemberIdentity self;
     private final RuleBook book;
@@ -182,7 +188,34 @@ public final class Reviewer {
             new Entries(session).add(proposal, opened.content());
         }
         proposals.content(proposal.id(), ContentState.OPEN);
-        return say(session, proposal, Basis.CONTENT, verdict);
+        return verdict.approves() || !isTooSoon(session, proposal)
+                ? say(session, proposal, Basis.CONTENT, verdict)
+                : Optional.empty();
+    }
+
+    /** What a change builds on may be among what is on its way here. It is reviewed again when that has come. */
+    private boolean isTooSoon(Session session, Proposal proposal) {
+        return self.epoch().allows(Form.HANDOVER)
+                && new Handovers(self, session).isArriving(proposal.header().card())
+                && new Proposals(session)
+                        .summary(proposal.id())
+                        .flatMap(StoredProposal.Summary::appended)
+                        .filter(appended -> appended.plus(HISTORY_ARRIVES).isAfter(clock.instant()))
+                        .isPresent();
+    }
+
+    /** Answers what was left open on a card, once nothing of it is missing any more. */
+    public List<Answer> takeUp(Session session, CardId card) {
+        if (!self.epoch().allows(Form.HANDOVER)
+                || !new MissingContents(session).of(card).isEmpty()) {
+            return List.of();
+        }
+        return new Proposals(session)
+                .ofCard(card).stream()
+                        .filter(open -> open.state() == ProposalState.PENDING
+                                && new Answers(session).own(open.change()).isEmpty())
+                        .flatMap(open -> renew(session, open.change()).stream())
+                        .toList();
     }
 
     /** In doubt a change is refused: a rule that breaks on a hostile content must not stop the lane. */

@@ -36,8 +36,7 @@ final class Soundness {
         if (self.lane(header.card()) != lane) {
             return Optional.of("lane-wrong");
         }
-        if (self.epoch().version() > 1
-                && header.consortium().version() > self.epoch().version()) {
+        if (header.consortium().version() > self.epoch().version()) {
             return Optional.of("version-unknown");
         }
         if (!self.epochs().authored(submitted.proposal())) {
@@ -46,9 +45,7 @@ final class Soundness {
         if (!submitted.ciphertext().digest().equals(header.content().ciphertext())) {
             return Optional.of("ciphertext-other");
         }
-        Epoch made = self.epochs()
-                .at(Math.min(header.consortium().version(), self.epoch().version()))
-                .epoch();
+        Epoch made = self.epochs().at(header.consortium().version()).epoch();
         Map<Boolean, List<Wrap>> wraps = submitted.wraps().stream()
                 .collect(Collectors.partitioningBy(wrap -> wrap.section() == header.section()));
         return wrapsFit(wraps.get(true), header, made) && handsOver(wraps.get(false), header, made)

@@ -3,6 +3,7 @@ package health.countersign.member.fhir;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.member.store.PartialCards.Why;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -16,6 +17,18 @@ record Gap(String type, String code, String text) {
     static Gap behind() {
         return new Gap(
                 "incomplete", "view-behind", "The event log or the ledger is away: newer entries may be missing here.");
+    }
+
+    static Gap partial(Why why) {
+        return new Gap(
+                "incomplete",
+                why.wire(),
+                switch (why) {
+                    case HISTORY_NOT_SHARED ->
+                        "The card was handed to this organization without what was written before.";
+                    case NO_LONGER_PARTY ->
+                        "This organization is a party of the card no longer: newer entries are not here.";
+                });
     }
 
     Issue issue() {

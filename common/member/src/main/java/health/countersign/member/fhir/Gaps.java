@@ -11,6 +11,8 @@ import health.countersign.member.review.SectionTable;
 import health.countersign.member.store.MissingContents;
 import health.countersign.member.store.OpenEntries;
 import health.countersign.member.store.OpenEntries.Open;
+import health.countersign.member.store.PartialCards;
+import health.countersign.member.store.PartialCards.Why;
 import health.countersign.member.store.Proposals;
 import health.countersign.member.store.Resource;
 import health.countersign.member.store.Session;
@@ -85,6 +87,7 @@ final class Gaps {
         Section section = SectionTable.r4().sectionOf(resource.type());
         Lack lack = new Lack();
         lack.unreadable(missing.of(resource.card()).stream().filter(each -> each.section() == section));
+        partial(lack, resource.card(), section);
         lack.undecided(undecided(resource.card(), section)
                 .filter(change -> change.entry()
                         .map(entry -> entry.type().equals(resource.type())
@@ -116,7 +119,16 @@ final class Gaps {
         for (CardId card : cards) {
             lack.unreadable(missing.of(card).stream().filter(each -> each.section() == section));
             lack.undecided(undecided(card, section).filter(wanted));
+            partial(lack, card, section);
         }
+    }
+
+    /** Who the patient is always comes with a card. */
+    private void partial(Lack lack, CardId card, Section section) {
+        new PartialCards(session)
+                .of(card).stream()
+                        .filter(why -> why != Why.HISTORY_NOT_SHARED || section != Section.IDENTITY)
+                        .forEach(lack::partial);
     }
 
     /** Also those that ended because nobody decided them in time: their authors may propose them again. */

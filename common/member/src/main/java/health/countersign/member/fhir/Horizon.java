@@ -14,22 +14,24 @@ import java.util.function.UnaryOperator;
  *
  * @param reads the sections that are open to it
  * @param behind whether its view may be old
+ * @param left whether it is a member no longer
  * @param names what people call an organization with this id
  */
-record Horizon(Predicate<Section> reads, boolean behind, UnaryOperator<String> names) {
+record Horizon(Predicate<Section> reads, boolean behind, boolean left, UnaryOperator<String> names) {
     /** Of whoever looks at what it has just written itself. */
     static final Horizon ALL = new Horizon(section -> true, false);
 
     private static final String ABOUT_ALL = "Provenance";
 
     Horizon(Predicate<Section> reads, boolean behind) {
-        this(reads, behind, id -> id);
+        this(reads, behind, false, id -> id);
     }
 
     static Horizon of(MemberIdentity self, boolean behind) {
         return new Horizon(
                 self::reads,
                 behind,
+                self.hasLeft(),
                 id -> self.epoch()
                         .everMember(new OrganizationId(id))
                         .map(Organization::name)

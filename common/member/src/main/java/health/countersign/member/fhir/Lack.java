@@ -5,6 +5,7 @@ import health.countersign.domain.Section;
 import health.countersign.member.store.ContentState;
 import health.countersign.member.store.MissingContents.Missing;
 import health.countersign.member.store.OpenEntries.Open;
+import health.countersign.member.store.PartialCards.Why;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -23,6 +24,11 @@ final class Lack {
     private final Map<ContentState, Set<ChangeId>> unreadable = new EnumMap<>(ContentState.class);
     private final Set<ChangeId> undecided = new LinkedHashSet<>();
     private final Set<Section> closed = EnumSet.noneOf(Section.class);
+    private final Set<Why> partial = EnumSet.noneOf(Why.class);
+
+    void partial(Why why) {
+        partial.add(why);
+    }
 
     void unreadable(Stream<Missing> contents) {
         contents.forEach(missing -> unreadable
@@ -57,6 +63,10 @@ final class Lack {
                     "This organization does not read these sections: "
                             + closed.stream().map(Section::wire).collect(Collectors.joining(", ")) + "."));
         }
+        if (horizon.left()) {
+            partial.add(Why.NO_LONGER_PARTY);
+        }
+        partial.forEach(why -> gaps.add(Gap.partial(why)));
         if (horizon.behind()) {
             gaps.add(Gap.behind());
         }

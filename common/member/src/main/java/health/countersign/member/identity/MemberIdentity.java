@@ -19,6 +19,7 @@ import health.countersign.member.keys.KeyRing;
 import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.store.Amendments;
 import health.countersign.member.store.Cards;
+import health.countersign.member.store.PartialCards;
 import health.countersign.member.store.Session;
 import java.util.Optional;
 
@@ -139,8 +140,17 @@ public final class MemberIdentity {
 
     /** The parties of an open card of which this organization is one, or was. */
     public Optional<Parties> sees(Session session, CardId card) {
-        Cards cards = new Cards(session);
-        return cards.parties(card).filter(parties -> isAmong(parties) || cards.wasLeft(card));
+        return new Cards(session)
+                .parties(card)
+                .filter(parties ->
+                        isAmong(parties) || !new PartialCards(session).of(card).isEmpty());
+    }
+
+    /** Whether it was a member, and is none any more. */
+    public boolean hasLeft() {
+        Epoch epoch = epoch();
+        return epoch.document().organization(id).isEmpty()
+                && epoch.everMember(id).isPresent();
     }
 
     /** Whether this organization sees a card of which another member is a party. */

@@ -97,6 +97,10 @@ final class KeyTaker {
                 lacking(given).ifPresent(start -> take(given, start, reviewer, taken));
             }
         }
+        taken.places().stream()
+                .map(Place::card)
+                .distinct()
+                .forEach(card -> taken.answers().addAll(reviewer.takeUp(session, card)));
         return taken;
     }
 

@@ -56,16 +56,6 @@ public final class Cards {
         session.update("UPDATE cards SET parties = ? WHERE card = ?", StoredTree.bytes(parties), card.value());
     }
 
-    /** This organization is a party of the card no longer. */
-    public void leave(CardId card) {
-        session.update("INSERT INTO former_cards (card) VALUES (?) ON CONFLICT DO NOTHING", card.value());
-    }
-
-    /** Whether this organization has ever left the parties of the card. */
-    public boolean wasLeft(CardId card) {
-        return session.exists("SELECT 1 FROM former_cards WHERE card = ?", card.value());
-    }
-
     /** Open cards after this one, in the order of their ids. */
     public List<CardId> page(Optional<CardId> after, int limit) {
         return session.list(

@@ -20,6 +20,8 @@ import health.countersign.member.store.Entries;
 import health.countersign.member.store.Entries.Stored;
 import health.countersign.member.store.JoinedCards;
 import health.countersign.member.store.MissingContents;
+import health.countersign.member.store.PartialCards;
+import health.countersign.member.store.PartialCards.Why;
 import health.countersign.member.store.PatientIndex;
 import health.countersign.member.store.PatientKey;
 import health.countersign.member.store.ProposalState;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A card as this organization may see it, and its history: every version, who made it and who signed it. */
 public final class CardReport {
@@ -178,7 +181,12 @@ public final class CardReport {
         return body;
     }
 
-    private static void flags(Session session, CardId card, ArrayNode flags) {
+    private void flags(Session session, CardId card, ArrayNode flags) {
+        Stream.concat(
+                        new PartialCards(session).of(card).stream(),
+                        self.hasLeft() ? Stream.of(Why.NO_LONGER_PARTY) : Stream.empty())
+                .distinct()
+                .forEach(why -> flags.addObject().put("code", why.wire()));
         for (Changes.StoredViolation violation : new Changes(session).violations(card)) {
             ObjectNode flag = flags.addObject().put("code", violation.code());
             violation.change().ifPresent(change -> flag.put("change", change.hex()));

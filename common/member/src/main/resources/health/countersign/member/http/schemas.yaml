@@ -185,6 +185,9 @@ Flags:
       missing or wrong here, so that its entries are not shown.
     - `view-behind`: the event log or the ledger has been away since the service started, so the newest entries may be
       missing.
+    - `history-not-shared`: the card was handed to this organization without what was written before.
+    - `no-longer-party`: the card was handed on, or this organization has left the consortium. Newer entries are
+      not here.
     - Other codes: a change that failed verification. It does not count, and is not shown.
   type: array
   items:

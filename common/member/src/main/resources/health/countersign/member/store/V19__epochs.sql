@@ -8,9 +8,11 @@ CREATE TABLE epochs (
     PRIMARY KEY (lane, version)
 );
 
--- Cards of which this organization was a party: it keeps what it has of them.
-CREATE TABLE former_cards (
-    card ${text} PRIMARY KEY
+-- Cards of which this organization has a part only, since they were handed to it or away from it.
+CREATE TABLE partial_cards (
+    card ${text} NOT NULL,
+    why  ${text} NOT NULL,
+    PRIMARY KEY (card, why)
 ) ${clustered};
 
 -- Index keys that came with a handover, for sections of which this organization may read nothing earlier.

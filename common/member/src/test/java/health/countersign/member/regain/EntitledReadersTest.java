@@ -17,10 +17,14 @@ import health.countersign.domain.Signature;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.keys.OrganizationKeys;
+import health.countersign.member.store.Answers;
 import health.countersign.member.store.Entries;
 import health.countersign.member.store.MissingContents;
 import health.countersign.member.submit.HandoverReader;
 import health.countersign.member.submit.Submission;
+import health.countersign.member.view.CardReport;
+import health.countersign.member.view.ProposalReport;
+import health.countersign.member.view.Sentences;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Recorded;
@@ -106,6 +110,37 @@ class EntitledReadersTest {
         assertThat(give(request(Section.MEDICAL)))
                 .as("only the key that it has made itself")
                 .hasValueSatisfying(gift -> assertThat(gift.keys()).hasSize(1));
+    }
+
+    @Test
+    void aNewPartyRefusesNothingForWantOfWhatIsStillOnItsWay() {
+        handOver(true, AUTHOR, LAB);
+        ProposalSubmitted early = sign(AUTHOR, "early");
+
+        assertThat(village.deliver(early)).isEmpty();
+        regain();
+
+        assertThat(village.house(LAB)
+                        .<Optional<Answer>>write(session ->
+                                new Answers(session).own(early.proposal().id())))
+                .containsInstanceOf(Answer.Approval.class);
+    }
+
+    @Test
+    void whoHasAPartOfACardIsToldSo() {
+        handOver(false, AUTHOR, "clinic", LAB);
+        regain();
+        assertThat(flags(LAB)).containsExactly("history-not-shared");
+        assertThat(flags("hospital-b")).containsExactly("no-longer-party");
+        assertThat(flags("clinic")).isEmpty();
+
+        village.write(AUTHOR, handover(true, AUTHOR, "clinic", "hospital-b", LAB));
+        regain();
+        village.amend(members -> members.filter(member -> !member.id().value().equals("clinic")));
+
+        assertThat(flags(LAB)).isEmpty();
+        assertThat(flags("hospital-b")).isEmpty();
+        assertThat(flags("clinic")).containsExactly("no-longer-party");
     }
 
     @Test
@@ -210,6 +245,13 @@ class EntitledReadersTest {
     private boolean sees(String organization, CardId of) {
         House house = village.house(organization);
         return house.write(session -> house.self().sees(session, of).isPresent());
+    }
+
+    private List<String> flags(String organization) {
+        House house = village.house(organization);
+        CardReport report = new CardReport(house.self(), new ProposalReport(house.self(), new Sentences(Map.of())));
+        return house.write(session ->
+                report.card(session, card).orElseThrow().path("flags").findValuesAsText("code"));
     }
 
     private List<String> names(String organization, CardId of) {
