@@ -188,7 +188,8 @@ public final class Reviewer {
             new Entries(session).add(proposal, opened.content());
         }
         proposals.content(proposal.id(), ContentState.OPEN);
-        return verdict.approves() || !isTooSoon(session, proposal)
+        boolean flawless = verdict.approves() && verdict.remarks().isEmpty();
+        return flawless || !isTooSoon(session, proposal)
                 ? say(session, proposal, Basis.CONTENT, verdict)
                 : Optional.empty();
     }

@@ -113,7 +113,7 @@ class EntitledReadersTest {
     }
 
     @Test
-    void aNewPartyRefusesNothingForWantOfWhatIsStillOnItsWay() {
+    void aNewPartyFindsNoFaultForWantOfWhatIsStillOnItsWay() {
         handOver(true, AUTHOR, LAB);
         ProposalSubmitted early = sign(AUTHOR, "early");
 
@@ -123,7 +123,7 @@ class EntitledReadersTest {
         assertThat(village.house(LAB)
                         .<Optional<Answer>>write(session ->
                                 new Answers(session).own(early.proposal().id())))
-                .containsInstanceOf(Answer.Approval.class);
+                .hasValueSatisfying(answer -> assertThat(((Answer.Approval) answer).remarks()).isEmpty());
     }
 
     @Test
@@ -139,7 +139,7 @@ class EntitledReadersTest {
         village.amend(members -> members.filter(member -> !member.id().value().equals("clinic")));
 
         assertThat(flags(LAB)).isEmpty();
-        assertThat(flags("hospital-b")).isEmpty();
+        assertThat(flags("hospital-b")).as("it has not asked for what it missed").containsOnly("content-unavailable");
         assertThat(flags("clinic")).containsExactly("no-longer-party");
     }
 
