@@ -117,6 +117,11 @@ enum Defect {
             "domain.Epoch#names(Parties, OrganizationId)",
             Spoilt.SaysYes.class,
             "member.regain.EntitledReadersTest#aNewMemberReadsNoOldCardAndAllNewOnes"),
+    BUILD_ON_A_STRANGERS_KEY(
+            "an author encrypts under a section key that somebody proposes who may not write there",
+            "member.submit.SectionAccess#mayBring(ChangeId, Section, Parties)",
+            Spoilt.SaysYes.class,
+            "member.regain.EntitledReadersTest#nobodyEncryptsUnderAKeyThatAFormerPartyProposes"),
     KEEP_A_SECTION_KEY(
             "a section keeps its key when a reader has left",
             "member.submit.SectionAccess#fit(ChangeId, Section, Parties)",

@@ -67,7 +67,7 @@ final class Soundness {
      * open its own wraps only, so all go by the key ids that the wraps name.
      */
     private boolean wrapsFit(List<Wrap> wraps, Header header, Epoch made) {
-        if (!header.bringsKeys()) {
+        if (!(made.version() > 1 ? header.bringsKeys() : header.startsSection())) {
             return wraps.isEmpty();
         }
         Set<Place> wanted = new HashSet<>();

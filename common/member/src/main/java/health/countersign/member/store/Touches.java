@@ -1,5 +1,6 @@
 package health.countersign.member.store;
 
+import java.util.function.Predicate;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
@@ -40,12 +41,17 @@ public final class Touches {
      * each base.
      */
     public Optional<ChangeId> latest(CardId card, TouchKey key) {
+        return latest(card, key, any -> true);
+    }
+
+    /** The same along some of the proposals only. */
+    public Optional<ChangeId> latest(CardId card, TouchKey key, Predicate<ChangeId> counts) {
         Optional<ChangeId> latest = current(card, key);
         List<Pending> pending = session.list(
                 "SELECT change_id, base FROM pending_touches WHERE card = ? AND touch = ? ORDER BY ord",
                 row -> new Pending(new ChangeId(row.getString(1)), row.getString(2)),
                 card.value(),
-                key.hex());
+                key.hex()).stream().filter(each -> counts.test(each.change())).toList();
         for (Optional<ChangeId> next = after(latest, pending); next.isPresent(); next = after(latest, pending)) {
             latest = next;
         }

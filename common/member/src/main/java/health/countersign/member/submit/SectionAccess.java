@@ -56,7 +56,7 @@ final class SectionAccess {
     /** @throws NotYetException if the section has keys that have not come here */
     Access to(Section section, Parties parties) {
         Optional<ChangeId> latest =
-                new Touches(session).latest(card, TouchKey.structural(card, TouchKey.keys(section)));
+                new Touches(session).latest(card, TouchKey.structural(card, TouchKey.keys(section)), open -> mayBring(open, section, parties));
         Optional<SectionKeys> keys = latest.flatMap(change -> new SectionKeyTable(session).of(card, section, change))
                 .map(SectionKeyTable.Brought::keys);
         if (latest.isPresent() && fit(latest.get(), section, parties)) {
@@ -67,6 +67,19 @@ final class SectionAccess {
                 .orElseThrow(NotYetException::card));
         SectionStart fresh = SectionStart.make(epoch, card, section, parties, author, index);
         return new Access(fresh.keys(), fresh.wraps(), latest);
+    }
+
+    /** Whoever proposes keys knows them: those of somebody who may not write here would let it read. */
+    private boolean mayBring(ChangeId open, Section section, Parties parties) {
+        return new Proposals(session)
+                .find(open)
+                .map(StoredProposal::header)
+                .filter(header -> header.parties().equals(parties)
+                        && epoch.names(parties, header.author())
+                        && epoch.document().writes(header.author(), section)
+                        && epoch.at(header.consortium()).isPresent()
+                        && !epoch.outdates(header))
+                .isPresent();
     }
 
     /** Whether the keys that a change brought went to those who read the section today, and to nobody else. */

@@ -1,5 +1,19 @@
 package health.countersign.member.regain;
 
+import health.countersign.member.store.Touches;
+import health.countersign.domain.TouchKey;
+import health.countersign.domain.Touch;
+import health.countersign.member.store.Session;
+import health.countersign.member.keys.SectionStart;
+import health.countersign.member.store.SectionKeyTable;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Nonce;
+import health.countersign.member.keys.KeyWrapper;
+import health.countersign.domain.Header;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.ContentReference;
+import health.countersign.domain.Bytes;
 import static health.countersign.member.Village.change;
 import static health.countersign.member.Village.observation;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -165,6 +179,36 @@ class EntitledReadersTest {
 
         assertThat(meanwhile.wraps()).isEmpty();
         assertThat(meanwhile.proposal().header().parties()).isEqualTo(Parties.ALL);
+    }
+
+    @Test
+    void nobodyEncryptsUnderAKeyThatAFormerPartyProposes() {
+        handOver(true, AUTHOR, "clinic", LAB);
+        House former = village.house("hospital-b");
+        Parties parties = Parties.of(Stream.of(AUTHOR, "clinic", LAB).map(OrganizationId::new).toList());
+        ProposalSubmitted planted = former.write(session -> keysOf(former, session, parties));
+        village.deliver(planted);
+
+        Header next = sign(AUTHOR, "secret").proposal().header();
+
+        assertThat(next.content().key()).isNotEqualTo(planted.proposal().header().content().key());
+        assertThat(next.needs()).doesNotContain(planted.proposal().id());
+    }
+
+    /** It still has the index key, and wraps it with a key of its own to the right readers. */
+    private ProposalSubmitted keysOf(House former, Session session, Parties parties) {
+        Epoch epoch = former.self().epoch();
+        KeyWrapper wrapper = new KeyWrapper(epoch.document().version(), former.self().id(), former.keys().approval());
+        SectionStart start = SectionStart.make(
+                epoch, card, Section.MEDICAL, parties, wrapper, new SectionKeyTable(session).index(card, Section.MEDICAL));
+        TouchKey keys = TouchKey.structural(card, TouchKey.keys(Section.MEDICAL));
+        Bytes nothing = Bytes.of(new byte[1]);
+        Header header = new Header(epoch.document().version(), card, Section.MEDICAL, former.self().id(), parties,
+                List.of(new Touch(keys, new Touches(session).current(card, keys))), List.of(), nothing.digest(),
+                new ContentReference(nothing.digest(), start.keys().sectionKeyId()), "any(role:medical)",
+                Village.NOW.plusSeconds(60), Nonce.of(new byte[16]));
+        return new ProposalSubmitted(
+                new Proposal(header, former.keys().approval().sign(Proposal.signedBytes(header))), nothing, start.wraps());
     }
 
     @Test
