@@ -1,0 +1,141 @@
+package health.countersign.lab.years;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import health.countersign.app.attack.FhirSamples;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.Scopes;
+import health.countersign.domain.OrganizationId;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** The people of one organization, who call its service. */
+record Office(String id, Path directory, int port) {
+    /** The status of a call that nobody answered. */
+    static final int AWAY = 0;
+
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    /** What a service answered. */
+    record Told(int status, String body) {
+        JsonObject json() {
+            return status / 100 == 2 ? new JsonObject(body) : new JsonObject();
+        }
+    }
+
+    /** A card, and the id of its Patient. */
+    record Card(String id, String patient) {
+        String path() {
+            return "/v1/cards/" + id;
+        }
+    }
+
+    URI address() {
+        return URI.create("http://127.0.0.1:" + port);
+    }
+
+    Told get(String path) {
+        return send(request(path), token());
+    }
+
+    /** What the patient is told when she asks here who read her card at another organization. */
+    Told readsAt(String other, Card card) {
+        return send(
+                request(card.path() + "/reads/" + other), issuer().ofPatient(new OrganizationId(id), card.patient()));
+    }
+
+    /** Submits one entry, to a card or as the first of a new one. */
+    Told submit(String path, byte[] resource) {
+        String body = "{\"reason\": \"seen\", \"entries\": [{\"resource\": %s}]}"
+                .formatted(new String(resource, StandardCharsets.UTF_8));
+        return send(
+                request(path).header("content-type", "application/json").POST(BodyPublishers.ofString(body)), token());
+    }
+
+    /** A new card, once it is committed. */
+    Card open() {
+        String patient = UUID.randomUUID().toString();
+        JsonObject accepted = committed(submit("/v1/cards", FhirSamples.patient(patient)));
+        return new Card(accepted.getString("card"), patient);
+    }
+
+    /** Adds an Observation, and gives its id once it is committed. */
+    String observe(Card card) {
+        String entry = UUID.randomUUID().toString();
+        committed(submit(card.path() + "/changes", FhirSamples.observation(entry, card.patient(), 70)));
+        return entry;
+    }
+
+    private JsonObject committed(Told accepted) {
+        assertThat(accepted.status()).as(accepted.body()).isEqualTo(202);
+        awaitCommitted(accepted.json().getString("change"));
+        return accepted.json();
+    }
+
+    /** The change, or one that took its place. */
+    void awaitCommitted(String change) {
+        await().pollDelay(Duration.ZERO).atMost(Valley.PATIENCE).untilAsserted(() -> {
+            Told report = latest(change);
+            assertThat(report.json().getString("state"))
+                    .as("%s at %s: %s", change, id, report)
+                    .isEqualTo("committed");
+        });
+    }
+
+    private Told latest(String change) {
+        Told report = get("/v1/proposals/" + change);
+        return report.json().containsKey("replacedBy") ? latest(report.json().getString("replacedBy")) : report;
+    }
+
+    /** Returns when the card shows these entries here. */
+    void awaitEntries(Card card, String... entries) {
+        await().atMost(Valley.PATIENCE)
+                .untilAsserted(() -> assertThat(get(card.path()).body()).contains(entries));
+    }
+
+    Set<Integer> laneVersions() {
+        return get("/v1/consortium/epochs").json().getJsonArray("lanes", new JsonArray()).stream()
+                .map(lane -> ((JsonObject) lane).getInteger("version"))
+                .collect(Collectors.toSet());
+    }
+
+    private LocalTokens issuer() {
+        return LocalTokens.of(new ConsortiumFiles(directory));
+    }
+
+    private String token() {
+        return issuer().token(new OrganizationId(id), "clerk", Scopes.ALL);
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(address().resolve(path)).timeout(Duration.ofMinutes(1));
+    }
+
+    private static Told send(HttpRequest.Builder request, String token) {
+        try {
+            var response =
+                    HTTP.send(request.header("authorization", "Bearer " + token).build(), BodyHandlers.ofString());
+            return new Told(response.statusCode(), response.body());
+        } catch (IOException away) {
+            return new Told(AWAY, away.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new Told(AWAY, e.toString());
+        }
+    }
+}

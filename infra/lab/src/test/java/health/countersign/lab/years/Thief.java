@@ -1,0 +1,98 @@
+package health.countersign.lab.years;
+
+import health.countersign.app.attack.FhirSamples;
+import health.countersign.app.client.Blocking;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Section;
+import health.countersign.ledger.ConsortiumFile;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.MemberSettings;
+import health.countersign.member.answer.Resources;
+import health.countersign.member.content.Content;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.keys.KeyDirectory;
+import health.countersign.member.keys.PrivateFiles;
+import health.countersign.member.store.Database;
+import health.countersign.member.store.Durability;
+import health.countersign.member.store.Outbox.Parcel;
+import health.countersign.member.store.StoreSettings;
+import health.countersign.member.submit.Author;
+import health.countersign.member.submit.Submission;
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.Topic;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.platform.settings.Settings;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** Has a copy of an organization's working keys and of its access to Kafka, and opens cards in its name. */
+final class Thief {
+    private final MemberSettings settings;
+    private final MemberIdentity self;
+    private final Path hideout;
+
+    Thief(Path settingsFile, Path hideout) throws IOException {
+        this.settings = Settings.read(MemberSettings.class, Optional.of(settingsFile), Map.of());
+        this.hideout = hideout;
+        Ed25519 ed25519 = Ed25519.preferred();
+        Path copy = hideout.resolve("keys");
+        PrivateFiles.makeDirectory(copy);
+        for (String key : List.of("approval.key", "seal.key", "wrapping.key")) {
+            PrivateFiles.write(
+                    copy.resolve(key), Files.readAllBytes(settings.keys().resolve(key)));
+        }
+        this.self = new MemberIdentity(
+                settings.organization(),
+                new KeyDirectory(copy, ed25519).ring(),
+                ConsortiumFile.read(settings.consortium(), ed25519),
+                ed25519);
+    }
+
+    /** Signs the opening of a card; returns when Kafka has it. */
+    Parcel openCard() throws IOException, SQLException {
+        Parcel parcel;
+        try (Database view = Database.open(StoreSettings.sqlite(hideout.resolve("view/view.db"), Durability.PROCESS))) {
+            Submission opening = opening();
+            Author author = new Author(self, new Resources(), WallClock.system());
+            parcel = view.write(session -> author.sign(session, opening)).join();
+        }
+        Blocking.run(vertx -> {
+            EventLog log = EventLog.open(vertx, settings.kafka(), new SimpleMeterRegistry());
+            return log.append(
+                            Topic.PROPOSALS,
+                            parcel.lane(),
+                            parcel.card().value(),
+                            parcel.record().array())
+                    .eventually(log::close);
+        });
+        return parcel;
+    }
+
+    private static Submission opening() {
+        String id = UUID.randomUUID().toString();
+        Content.Entry patient = new Content.Entry("Patient", id, Bytes.of(FhirSamples.patient(id)));
+        return new Submission(
+                CardId.random(),
+                Optional.of(Parties.ALL),
+                Section.IDENTITY,
+                "invented",
+                List.of(patient),
+                List.of(patient.resource()),
+                Set.of(),
+                List.of(),
+                Map.of(),
+                Set.of(),
+                Duration.ofHours(1));
+    }
+}

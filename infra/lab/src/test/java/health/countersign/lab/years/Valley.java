@@ -1,0 +1,223 @@
+package health.countersign.lab.years;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import health.countersign.app.CountersignMain;
+import health.countersign.app.cluster.ProgramProcess;
+import health.countersign.app.cluster.ProgramProcess.Program;
+import health.countersign.lab.run.AnyProgram;
+import health.countersign.platform.access.Principal;
+import health.countersign.processes.FreePorts;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Organizations, each with a directory that stands for its machine, and their operators at a shell. */
+final class Valley implements AutoCloseable {
+    static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private static final Pattern FINGERPRINT = Pattern.compile("Fingerprint of this \\w+: (\\w+)");
+    private static final YAMLMapper YAML = new YAMLMapper();
+    private static final String TERMS = """
+            {"id": "valley", "lanes": 2, "ledger": "embedded", "seal": "2 of (clinic, lab, ward)",
+             "founders": [{"id": "clinic", "name": "clinic", "roles": ["medical"]},
+               {"id": "lab", "name": "lab", "roles": ["medical"]}, {"id": "ward", "name": "ward", "roles": ["medical"]}],
+             "sections": {"identity": %1$s, "medical": %1$s, "consent": %1$s}}
+            """.formatted(
+                    "{\"writers\": [\"medical\"], \"readers\": [\"medical\"], \"policy\": \"any(role:medical)\"}");
+
+    private final Path root;
+    private final Grounds grounds;
+    private final Map<String, Office> offices = new ConcurrentHashMap<>();
+    private final Map<String, ProgramProcess> programs = new HashMap<>();
+    private int version = 1;
+
+    Valley(Path root, Grounds grounds) {
+        this.root = root;
+        this.grounds = grounds;
+    }
+
+    /** What a command said, and how it ended. */
+    record Said(int exit, String text) {
+        String fingerprint() {
+            return FINGERPRINT.matcher(text).results().findFirst().orElseThrow().group(1);
+        }
+    }
+
+    Office office(String id) {
+        return offices.get(id);
+    }
+
+    Path path(String name) {
+        return root.resolve(name);
+    }
+
+    void write(String name, String text) {
+        try {
+            Files.writeString(path(name), text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The steps of docs/founding.md, by clinic, lab and ward. */
+    void found() throws IOException {
+        List<String> founders = List.of("clinic", "lab", "ward");
+        founders.forEach(this::prepare);
+        write("terms.json", TERMS);
+        String agreed = succeed("consortium draft --consortium @terms.json --out @founding.json %s %s"
+                        .formatted(
+                                grounds.chain(),
+                                "@clinic/clinic.member.json @lab/lab.member.json @ward/ward.member.json"))
+                .fingerprint();
+        String file = "@founding.json";
+        for (String id : List.of("clinic", "lab", "ward", "clinic", "lab")) {
+            succeed("consortium sign @%s %s --fingerprint %s".formatted(id, file, agreed));
+            file = "@%s/founding.json".formatted(id);
+        }
+        for (String id : founders) {
+            succeed("consortium finish @%s %s --port %d %s"
+                    .formatted(id, file, office(id).port(), grounds.addresses()));
+            completeSettings(id);
+        }
+        grounds.start(this);
+        succeed("consortium open @lab " + grounds.addresses());
+        founders.forEach(id -> start(id, AnyProgram.MEDICAL));
+        start("lab", AnyProgram.VALIDATOR);
+        programs.values().forEach(ProgramProcess::awaitReady);
+    }
+
+    private void prepare(String id) {
+        offices.put(id, new Office(id, path(id), FreePorts.take(1).get(0)));
+        succeed("consortium prepare @%s --id %s --name %s --role medical --url %s"
+                .formatted(id, id, id, office(id).address()));
+    }
+
+    /** Management ports are free ones: commands ask there, and those of the settings may be somebody else's. */
+    private void completeSettings(String id) throws IOException {
+        Files.delete(settings(id, AnyProgram.NOTIFICATION));
+        for (AnyProgram program : List.of(AnyProgram.MEDICAL, AnyProgram.VALIDATOR)) {
+            boolean service = program == AnyProgram.MEDICAL;
+            ObjectNode tree = (ObjectNode) YAML.readTree(settings(id, program).toFile());
+            tree.putObject("management")
+                    .put("port", service || id.equals("lab") ? FreePorts.take(1).get(0) : 0);
+            grounds.client(new Principal(id, service ? Principal.Part.MEMBER : Principal.Part.VALIDATOR))
+                    .forEach(tree.withObject("/kafka/client")::put);
+            if (!service) {
+                tree.putObject("pace").put("min-interval", grounds.pace().toMillis() + "ms");
+            }
+            YAML.writeValue(settings(id, program).toFile(), tree);
+        }
+    }
+
+    Path settings(String id, AnyProgram program) {
+        return path("%s/organizations/%s/%s.yaml".formatted(id, id, program));
+    }
+
+    private ProgramProcess start(String id, AnyProgram program) {
+        Path file = settings(id, program);
+        try {
+            int management = YAML.readTree(file.toFile()).at("/management/port").asInt();
+            String name = id + "-" + program;
+            programs.put(name, ProgramProcess.start(program, new Program(name, file, management), path("logs")));
+            return programs.get(name);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    ProgramProcess service(String id) {
+        return programs.get(id + "-" + AnyProgram.MEDICAL);
+    }
+
+    /** Ward drafts, the newcomer signs, ward and these agree; then it starts its service. */
+    void join(String id, String... others) throws IOException {
+        prepare(id);
+        String fingerprint = succeed("consortium amend --dir @ward --add @%s/%s.member.json".formatted(id, id))
+                .fingerprint();
+        succeed("consortium join @%s @ward/amendment.json --fingerprint %s --port %d %s"
+                .formatted(id, fingerprint, office(id).port(), grounds.addresses()));
+        completeSettings(id);
+        succeed("consortium agree @%s/amendment.json --dir @ward --fingerprint %s".formatted(id, fingerprint));
+        agree(fingerprint, others);
+        awaitNextVersion();
+        grounds.giveRights(this);
+        start(id, AnyProgram.MEDICAL).awaitReady();
+        awaitVersion(id);
+    }
+
+    /** One drafts and signs, the others sign, and it takes effect; gives what the draft said. */
+    Said amend(String proposer, String options, String... others) {
+        Said draft = propose(proposer, options);
+        agree(draft.fingerprint(), others);
+        awaitNextVersion();
+        return draft;
+    }
+
+    Said propose(String proposer, String options) {
+        Said draft = succeed("consortium amend --dir @%s %s".formatted(proposer, options));
+        succeed("consortium agree @%s/amendment.json --dir @%s --fingerprint %s"
+                .formatted(proposer, proposer, draft.fingerprint()));
+        return draft;
+    }
+
+    /** Each as soon as its service has heard of the amendment. */
+    void agree(String fingerprint, String... members) {
+        for (String id : members) {
+            await(id + " has heard of the amendment")
+                    .atMost(PATIENCE)
+                    .until(() -> office(id).get("/v1/consortium/status").body().contains(fingerprint));
+            succeed("consortium agree --dir @%s --fingerprint %s".formatted(id, fingerprint));
+        }
+    }
+
+    /** At all who never leave. */
+    void awaitNextVersion() {
+        version++;
+        Stream.of("ward", "lab", "hospice").filter(id -> service(id) != null).forEach(this::awaitVersion);
+    }
+
+    void awaitVersion(String id) {
+        await("all lanes of %s are at version %d".formatted(id, version))
+                .atMost(PATIENCE)
+                .until(() -> office(id).laneVersions(), Set.of(version)::equals);
+    }
+
+    Said succeed(String command) {
+        Said said = run(command);
+        assertThat(said.exit()).as("%s: %s", command, said.text()).isZero();
+        return said;
+    }
+
+    /** A word that begins with {@code @} is a path in the valley; {@code ~} is a space within a word. */
+    Said run(String command) {
+        StringWriter said = new StringWriter();
+        int exit = CountersignMain.commandLine()
+                .setOut(new PrintWriter(said))
+                .setErr(new PrintWriter(said))
+                .execute(Stream.of(command.split(" +"))
+                        .map(word ->
+                                word.startsWith("@") ? path(word.substring(1)).toString() : word.replace('~', ' '))
+                        .toArray(String[]::new));
+        return new Said(exit, said.toString());
+    }
+
+    @Override
+    public void close() {
+        programs.values().forEach(program -> program.process().kill());
+    }
+}
