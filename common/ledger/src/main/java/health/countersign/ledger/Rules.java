@@ -7,7 +7,11 @@ import health.countersign.domain.SignatureVerifier;
 
 /** By what the transactions of one epoch are made and judged. */
 public record Rules(Epoch epoch, BatchCheck check, LaneTransactions transactions) {
-    /** @throws IllegalArgumentException if its seal policy does not fit into a lock */
+    /**
+     * Those of an epoch.
+     *
+     * @throws IllegalArgumentException if its seal policy does not fit into a lock
+     */
     public static Rules of(Epoch epoch, SignatureVerifier verifier) {
         return new Rules(epoch, new BatchCheck(epoch, verifier), new LaneTransactions(epoch.document()));
     }

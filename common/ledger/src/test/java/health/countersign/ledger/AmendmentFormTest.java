@@ -75,8 +75,8 @@ class AmendmentFormTest {
     void noKeyIsUsedAgain() {
         Organization clinic = member(CLINIC);
         Organization.Keys keys = clinic.keys();
-        Organization.Keys swapped =
-                new Organization.Keys(keys.seal(), keys.approval(), keys.recovery(), keys.wrapping());
+        Organization.Keys swapped = new Organization.Keys(
+                /* approval= */ keys.seal(), /* seal= */ keys.approval(), keys.recovery(), keys.wrapping());
         LaptopEpoch third = SECOND.next(SECOND.amend().renewing(CLINIC).agreed());
 
         assertThat(flaw(third, third.amend().with(clinic))).contains("a new key of clinic was used before");
