@@ -1,6 +1,5 @@
 package health.countersign.member.store;
 
-import java.util.function.Predicate;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
@@ -10,6 +9,7 @@ import health.countersign.domain.TouchKey;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Which change made the current version of what, and which proposals would make the next. */
 public final class Touches {
@@ -47,11 +47,15 @@ public final class Touches {
     /** The same along some of the proposals only. */
     public Optional<ChangeId> latest(CardId card, TouchKey key, Predicate<ChangeId> counts) {
         Optional<ChangeId> latest = current(card, key);
-        List<Pending> pending = session.list(
-                "SELECT change_id, base FROM pending_touches WHERE card = ? AND touch = ? ORDER BY ord",
-                row -> new Pending(new ChangeId(row.getString(1)), row.getString(2)),
-                card.value(),
-                key.hex()).stream().filter(each -> counts.test(each.change())).toList();
+        List<Pending> pending = session
+                .list(
+                        "SELECT change_id, base FROM pending_touches WHERE card = ? AND touch = ? ORDER BY ord",
+                        row -> new Pending(new ChangeId(row.getString(1)), row.getString(2)),
+                        card.value(),
+                        key.hex())
+                .stream()
+                .filter(each -> counts.test(each.change()))
+                .toList();
         for (Optional<ChangeId> next = after(latest, pending); next.isPresent(); next = after(latest, pending)) {
             latest = next;
         }

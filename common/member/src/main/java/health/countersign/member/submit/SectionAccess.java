@@ -55,8 +55,11 @@ final class SectionAccess {
 
     /** @throws NotYetException if the section has keys that have not come here */
     Access to(Section section, Parties parties) {
-        Optional<ChangeId> latest =
-                new Touches(session).latest(card, TouchKey.structural(card, TouchKey.keys(section)), open -> mayBring(open, section, parties));
+        Optional<ChangeId> latest = new Touches(session)
+                .latest(
+                        card,
+                        TouchKey.structural(card, TouchKey.keys(section)),
+                        open -> mayBring(open, section, parties));
         Optional<SectionKeys> keys = latest.flatMap(change -> new SectionKeyTable(session).of(card, section, change))
                 .map(SectionKeyTable.Brought::keys);
         if (latest.isPresent() && fit(latest.get(), section, parties)) {

@@ -1,39 +1,39 @@
 package health.countersign.member.regain;
 
-import health.countersign.member.store.Touches;
-import health.countersign.domain.TouchKey;
-import health.countersign.domain.Touch;
-import health.countersign.member.store.Session;
-import health.countersign.member.keys.SectionStart;
-import health.countersign.member.store.SectionKeyTable;
-import health.countersign.domain.Proposal;
-import health.countersign.domain.OrganizationId;
-import health.countersign.domain.Nonce;
-import health.countersign.member.keys.KeyWrapper;
-import health.countersign.domain.Header;
-import health.countersign.domain.Epoch;
-import health.countersign.domain.ContentReference;
-import health.countersign.domain.Bytes;
 import static health.countersign.member.Village.change;
 import static health.countersign.member.Village.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.Answer;
+import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ContentReference;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.Header;
 import health.countersign.domain.KeyId;
 import health.countersign.domain.KeyRequest;
+import health.countersign.domain.Nonce;
 import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
+import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.domain.Signature;
+import health.countersign.domain.Touch;
+import health.countersign.domain.TouchKey;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
+import health.countersign.member.keys.KeyWrapper;
 import health.countersign.member.keys.OrganizationKeys;
+import health.countersign.member.keys.SectionStart;
 import health.countersign.member.store.Answers;
 import health.countersign.member.store.Entries;
 import health.countersign.member.store.MissingContents;
+import health.countersign.member.store.SectionKeyTable;
+import health.countersign.member.store.Session;
+import health.countersign.member.store.Touches;
 import health.countersign.member.submit.HandoverReader;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.view.CardReport;
@@ -137,7 +137,8 @@ class EntitledReadersTest {
         assertThat(village.house(LAB)
                         .<Optional<Answer>>write(session ->
                                 new Answers(session).own(early.proposal().id())))
-                .hasValueSatisfying(answer -> assertThat(((Answer.Approval) answer).remarks()).isEmpty());
+                .hasValueSatisfying(answer ->
+                        assertThat(((Answer.Approval) answer).remarks()).isEmpty());
     }
 
     @Test
@@ -153,7 +154,9 @@ class EntitledReadersTest {
         village.amend(members -> members.filter(member -> !member.id().value().equals("clinic")));
 
         assertThat(flags(LAB)).isEmpty();
-        assertThat(flags("hospital-b")).as("it has not asked for what it missed").containsOnly("content-unavailable");
+        assertThat(flags("hospital-b"))
+                .as("it has not asked for what it missed")
+                .containsOnly("content-unavailable");
         assertThat(flags("clinic")).containsExactly("no-longer-party");
     }
 
@@ -185,30 +188,49 @@ class EntitledReadersTest {
     void nobodyEncryptsUnderAKeyThatAFormerPartyProposes() {
         handOver(true, AUTHOR, "clinic", LAB);
         House former = village.house("hospital-b");
-        Parties parties = Parties.of(Stream.of(AUTHOR, "clinic", LAB).map(OrganizationId::new).toList());
+        Parties parties = Parties.of(
+                Stream.of(AUTHOR, "clinic", LAB).map(OrganizationId::new).toList());
         ProposalSubmitted planted = former.write(session -> keysOf(former, session, parties));
         village.deliver(planted);
 
         Header next = sign(AUTHOR, "secret").proposal().header();
 
-        assertThat(next.content().key()).isNotEqualTo(planted.proposal().header().content().key());
+        assertThat(next.content().key())
+                .isNotEqualTo(planted.proposal().header().content().key());
         assertThat(next.needs()).doesNotContain(planted.proposal().id());
     }
 
     /** It still has the index key, and wraps it with a key of its own to the right readers. */
     private ProposalSubmitted keysOf(House former, Session session, Parties parties) {
         Epoch epoch = former.self().epoch();
-        KeyWrapper wrapper = new KeyWrapper(epoch.document().version(), former.self().id(), former.keys().approval());
+        KeyWrapper wrapper = new KeyWrapper(
+                epoch.document().version(), former.self().id(), former.keys().approval());
         SectionStart start = SectionStart.make(
-                epoch, card, Section.MEDICAL, parties, wrapper, new SectionKeyTable(session).index(card, Section.MEDICAL));
+                epoch,
+                card,
+                Section.MEDICAL,
+                parties,
+                wrapper,
+                new SectionKeyTable(session).index(card, Section.MEDICAL));
         TouchKey keys = TouchKey.structural(card, TouchKey.keys(Section.MEDICAL));
         Bytes nothing = Bytes.of(new byte[1]);
-        Header header = new Header(epoch.document().version(), card, Section.MEDICAL, former.self().id(), parties,
-                List.of(new Touch(keys, new Touches(session).current(card, keys))), List.of(), nothing.digest(),
-                new ContentReference(nothing.digest(), start.keys().sectionKeyId()), "any(role:medical)",
-                Village.NOW.plusSeconds(60), Nonce.of(new byte[16]));
+        Header header = new Header(
+                epoch.document().version(),
+                card,
+                Section.MEDICAL,
+                former.self().id(),
+                parties,
+                List.of(new Touch(keys, new Touches(session).current(card, keys))),
+                List.of(),
+                nothing.digest(),
+                new ContentReference(nothing.digest(), start.keys().sectionKeyId()),
+                "any(role:medical)",
+                Village.NOW.plusSeconds(60),
+                Nonce.of(new byte[16]));
         return new ProposalSubmitted(
-                new Proposal(header, former.keys().approval().sign(Proposal.signedBytes(header))), nothing, start.wraps());
+                new Proposal(header, former.keys().approval().sign(Proposal.signedBytes(header))),
+                nothing,
+                start.wraps());
     }
 
     @Test

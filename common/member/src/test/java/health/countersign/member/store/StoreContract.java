@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.member.store.Entries.Stored;
 import health.countersign.member.store.Once.Made;
@@ -14,6 +16,7 @@ import health.countersign.member.store.Once.MadeException;
 import health.countersign.member.store.Outbox.Parcel;
 import health.countersign.member.store.Reads.Reading;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -262,6 +265,47 @@ abstract class StoreContract extends ResourceContract {
                 .containsExactly(reading, stated);
         assertThat(database.<List<Changes.StoredViolation>>read(session -> new Changes(session).violations(CARD)))
                 .containsExactly(whole, one);
+    }
+
+    @Test
+    void cardsAreCountedByTheirParties() throws Exception {
+        Parties two = Parties.of(List.of(new OrganizationId("lab"), new OrganizationId("ward")));
+        CardId card = CardId.random();
+        write(session -> open(session, CardId.random(), Parties.ALL)
+                + open(session, CardId.random(), Parties.ALL)
+                + open(session, card, two));
+
+        List<CardParties.Group> groups = database.read(session -> new CardParties(session).groups());
+        List<CardId> cards = database.read(session -> new CardParties(session).cards(two, 10));
+
+        assertThat(groups)
+                .containsExactlyInAnyOrder(new CardParties.Group(Parties.ALL, 2), new CardParties.Group(two, 1));
+        assertThat(cards).containsExactly(card);
+    }
+
+    @Test
+    void anAuthorIsHeardByItsProposal() throws Exception {
+        Instant at = Instant.ofEpochMilli(5_000);
+        write(session -> session.update(
+                "INSERT INTO proposals (ord, change_id, card, section, author, state, content, appended)"
+                        + " VALUES (1, ?, 'card', 'medical', 'ward', 'pending', 'open', 5000)",
+                CHANGE.hex()));
+
+        database.read(session -> {
+            Hearing hearing = new Hearing(session);
+            assertThat(hearing.last(new OrganizationId("ward"))).contains(new Hearing.Heard(1, at));
+            assertThat(hearing.last(new OrganizationId("lab"))).isEmpty();
+            assertThat(hearing.after(0, Instant.EPOCH, at.plusSeconds(1), 10)).containsExactly(CHANGE);
+            return assertThat(hearing.first()).contains(at);
+        });
+    }
+
+    private static int open(Session session, CardId card, Parties parties) {
+        return session.update(
+                "INSERT INTO cards (card, change_id, parties) VALUES (?, ?, ?)",
+                card.value(),
+                CHANGE.hex(),
+                StoredTree.bytes(parties));
     }
 
     static int put(Session session, String name) {

@@ -162,6 +162,7 @@ final class Valley implements AutoCloseable {
 
     /** One drafts and signs, the others sign, and it takes effect; gives what the draft said. */
     Said amend(String proposer, String options, String... others) {
+        awaitVersion(proposer);
         Said draft = propose(proposer, options);
         agree(draft.fingerprint(), others);
         awaitNextVersion();

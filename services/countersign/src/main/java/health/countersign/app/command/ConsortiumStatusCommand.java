@@ -60,7 +60,7 @@ final class ConsortiumStatusCommand implements Callable<Integer> {
         List<AmendmentFile> pending = service.pending(history, status);
         pending.forEach(file -> show(console, file));
         if (!status.json().getBoolean("amendable")) {
-            console.line("\nThe service cannot use the topic of amendments: Kafka's operator runs "
+            console.line("\nNothing can be signed here now: Kafka is away, or its operator must run "
                     + "'topics create --rights' again");
         } else if (pending.isEmpty()) {
             console.line(
