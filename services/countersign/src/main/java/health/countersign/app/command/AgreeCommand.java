@@ -61,8 +61,6 @@ final class AgreeCommand extends FoundingStep {
     @Mixin
     private UpgradeCheck upgrades;
 
-    private final Ed25519 ed25519 = Ed25519.preferred();
-
     @Override
     int take(Console console) throws IOException {
         OwnService service = new OwnService(caller);
@@ -94,7 +92,7 @@ final class AgreeCommand extends FoundingStep {
         if (copies.isEmpty()) {
             return Optional.empty();
         }
-        AmendmentFile file = AmendmentFile.read(copies, ed25519);
+        AmendmentFile file = AmendmentFile.read(copies, Ed25519.preferred());
         if (!file.history().founded().document().equals(founded.document())) {
             throw CommandFailure.usage(copies.get(0) + " is an amendment of another consortium");
         }
@@ -142,7 +140,7 @@ final class AgreeCommand extends FoundingStep {
         AmendmentText text = new AmendmentText(file);
         text.changes().forEach(console::line);
         service.ifPresent(reached -> reached.stranded(file.amendment()).forEach(console::line));
-        text.standing(ed25519).forEach(console::line);
+        text.standing(Ed25519.preferred()).forEach(console::line);
         console.line("Fingerprint of this amendment: " + file.fingerprint());
         console.line("not signed now: ask who drafted it by phone whether it has this fingerprint. If you agree:");
         ShellLine again = ShellLine.of("consortium", "agree").and(copies.toArray());
@@ -156,17 +154,17 @@ final class AgreeCommand extends FoundingStep {
         OfflineKeys keys = offline.keys(caller.directory().files(), caller.organization());
         AmendmentFile signed = keys.sign(file);
         Path kept = caller.directory().files().amendment();
-        signed.write(kept, ed25519);
+        signed.write(kept, Ed25519.preferred());
         if (!keys.hasSigned(signed.amendment(), signed.before().document())) {
-            new AmendmentText(signed).standing(ed25519).forEach(console::line);
+            new AmendmentText(signed).standing(Ed25519.preferred()).forEach(console::line);
             console.line("signed with your new key only: send %s to a member, who runs 'consortium agree' with it"
                     .formatted(kept));
             return Exit.OK;
         }
         AmendmentFile all = signed.and(publish(service, signed, kept).signatures());
-        new AmendmentText(all).standing(ed25519).forEach(console::line);
+        new AmendmentText(all).standing(Ed25519.preferred()).forEach(console::line);
         console.line(
-                all.ballot(ed25519).counts()
+                all.ballot(Ed25519.preferred()).counts()
                         ? "signed; it takes effect now, which 'consortium status' shows"
                         : "signed; next: those who are missing run 'consortium agree'");
         return Exit.OK;

@@ -62,13 +62,11 @@ final class JoinCommand extends FoundingStep {
     @Mixin
     private SettingsOptions settings;
 
-    private final Ed25519 ed25519 = Ed25519.preferred();
-
     @Override
     int take(Console console) throws IOException {
         ConsortiumFiles files = new ConsortiumFiles(directory);
-        MemberFile self = new Home(directory, ed25519).self();
-        AmendmentFile file = AmendmentFile.read(List.of(amendment), ed25519);
+        MemberFile self = new Home(directory, Ed25519.preferred()).self();
+        AmendmentFile file = AmendmentFile.read(List.of(amendment), Ed25519.preferred());
         requireJoins(files, self, file);
         if (fingerprint == null) {
             show(console, file);
@@ -81,7 +79,7 @@ final class JoinCommand extends FoundingStep {
                 .servicesAt(file.contacts().stream()
                         .collect(Collectors.toMap(Contact::organization, each -> MemberFile.address(each.service()))));
         AmendmentFile signed = offline.keys(files, self.organization().id()).sign(file);
-        signed.write(files.amendment(), ed25519);
+        signed.write(files.amendment(), Ed25519.preferred());
         ConsortiumFile.write(files.consortium(), signed.history().founded());
         settings.write(console, directory, ConsortiumFolder.ofNewcomer(files, signed, self.organization()), ports);
         console.line(
@@ -108,7 +106,7 @@ final class JoinCommand extends FoundingStep {
             throw new CommandFailure(Exit.NO, "not signed: this program cannot read all forms. Upgrade it first");
         }
         if (Files.exists(files.consortium())
-                && !ConsortiumFile.read(files.consortium(), ed25519)
+                && !ConsortiumFile.read(files.consortium(), Ed25519.preferred())
                         .equals(file.history().founded())) {
             throw CommandFailure.usage(directory + " has another consortium already: choose another directory");
         }

@@ -70,7 +70,6 @@ final class UnlockCommand extends FoundingStep {
             description = "How long to wait for the seals of the others (default: ${DEFAULT-VALUE}).")
     private int seconds = 600;
 
-    private final Ed25519 ed25519 = Ed25519.preferred();
     private final Set<Digest> sealed = new HashSet<>();
 
     @Override
@@ -106,7 +105,7 @@ final class UnlockCommand extends FoundingStep {
                                 .map(each ->
                                         new AmendmentFile(history.until(each.version() - 1), each, Optional.empty())),
                         service.pending(history, service.status()).stream()
-                                .filter(file -> file.ballot(ed25519).counts()))
+                                .filter(file -> file.ballot(Ed25519.preferred()).counts()))
                 .toList();
     }
 
@@ -142,7 +141,7 @@ final class UnlockCommand extends FoundingStep {
         for (int lane = 0; lane < count; lane++) {
             int at = lane;
             Optional.ofNullable(lanes.get(lane).getString("draft"))
-                    .flatMap(text -> EpochDrafts.of(file, at, text, ed25519))
+                    .flatMap(text -> EpochDrafts.of(file, at, text, Ed25519.preferred()))
                     .filter(draft -> !sealed.contains(draft.position().message()))
                     .ifPresent(draft -> seal(console, draft, keys.seal(file.before(), draft)));
         }
