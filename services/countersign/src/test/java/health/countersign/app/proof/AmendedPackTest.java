@@ -148,13 +148,20 @@ class AmendedPackTest {
     @Test
     void bothReadEachSpoiltValueAlike() throws Exception {
         Town town = new Town().second();
-        Header handover = Town.SECOND.handover(town.opening, HOSPITAL_A, CLINIC, HOSPITAL_A, INSURER);
+        spoilEpochs(town);
+        spoilHandovers(town);
+
+        assertThat(bothSay(town.pack(), Exit.NO))
+                .filteredOn(line -> line.startsWith(" "))
+                .hasSize(16);
+    }
+
+    private static void spoilEpochs(Town town) {
         Batch epoch = town.first.batch(
                 List.of(),
                 List.of(),
                 List.of(),
                 Town.SECOND.amend().reaching(CLINIC).agreed());
-        Batch numbered = town.lane.batch(Town.SECOND.endorsed(handover));
         spoil(
                 town.first,
                 epoch,
@@ -169,6 +176,11 @@ class AmendedPackTest {
         spoil(town.first, epoch, "[\"clinic\",\"https", "[\"C\",\"https", "\"ledger\":null", "\"ledger\":1");
         spoil(town.first, epoch, "\"lanes\":4", "\"lanes\":5", "\"lanes\":4", "\"lanes\":0", "3 of (", "3 of  (");
         spoil(town.first, epoch, "\"embedded\"", "\"other\"", "\"forms\":", "\"more\":[],\"forms\":");
+    }
+
+    private static void spoilHandovers(Town town) {
+        Header handover = Town.SECOND.handover(town.opening, HOSPITAL_A, CLINIC, HOSPITAL_A, INSURER);
+        Batch numbered = town.lane.batch(Town.SECOND.endorsed(handover));
         spoil(
                 town.lane,
                 numbered,
@@ -185,10 +197,6 @@ class AmendedPackTest {
                 "\"numbers\":[[1,null],",
                 "[\"clinic\",\"hospital-a\",\"insurer\"]",
                 "[]");
-
-        assertThat(bothSay(town.pack(), Exit.NO))
-                .filteredOn(line -> line.startsWith(" "))
-                .hasSize(16);
     }
 
     /** Adds a transaction for each pair of a text and what takes its place. */
