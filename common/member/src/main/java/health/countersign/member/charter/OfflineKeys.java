@@ -41,8 +41,8 @@ public final class OfflineKeys {
     }
 
     /**
-     * Signs with the key that the organization has before an amendment, and with the one that it has afterwards. Who has
-     * lost the first signs with the second alone; what is signed already needs no key.
+     * Signs with the key that the organization has before an amendment, and with the one that it has afterwards. Who
+     * has lost the first signs with the second alone; what is signed already needs no key.
      */
     public AmendmentFile sign(AmendmentFile file) {
         ConsortiumDocument old = file.before().document();

@@ -24,7 +24,7 @@ public final class PublicFiles {
 
     private PublicFiles() {}
 
-    /** @param kind {@code member}, {@code founding} or {@code amendment} */
+    /** Reads a file of a kind: {@code member}, {@code founding} or {@code amendment}. */
     public static <T> T read(Path file, String kind, Function<Fields, T> reader) {
         try {
             Fields fields = Fields.of(tree(file));
