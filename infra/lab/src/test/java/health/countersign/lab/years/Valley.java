@@ -35,7 +35,8 @@ final class Valley implements AutoCloseable {
     private static final String TERMS = """
             {"id": "valley", "lanes": 2, "ledger": "embedded", "seal": "2 of (clinic, lab, ward)",
              "founders": [{"id": "clinic", "name": "clinic", "roles": ["medical"]},
-               {"id": "lab", "name": "lab", "roles": ["medical"]}, {"id": "ward", "name": "ward", "roles": ["medical"]}],
+               {"id": "lab", "name": "lab", "roles": ["medical"]},
+               {"id": "ward", "name": "ward", "roles": ["medical"]}],
              "sections": {"identity": %1$s, "medical": %1$s, "consent": %1$s}}
             """.formatted(
                     "{\"writers\": [\"medical\"], \"readers\": [\"medical\"], \"policy\": \"any(role:medical)\"}");

@@ -34,8 +34,8 @@ import picocli.CommandLine.Option;
         name = "unlock",
         description = {
             "Seals an agreed amendment with your recovery key, if too many seal keys are lost.",
-            "Enough members to satisfy the seal policy run this at the same time. It seals lane 0, waits until that has "
-                    + "the amendment, and then seals the other lanes. It seals nothing else."
+            "Enough members to satisfy the seal policy run this at the same time. It seals lane 0, waits until that "
+                    + "has the amendment, and then seals the other lanes. It seals nothing else."
         },
         footer = {
             "  countersign consortium unlock --dir data --offline /media/stick \\",
