@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A consortium of three on a cluster: its document and keys, the backbone of test images, and the chart's release. */
 final class Installation {
@@ -131,6 +133,13 @@ final class Installation {
                 .start();
         String said = new String(init.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(init.waitFor()).as(said).isZero();
+        // The chart writes the settings. These name ports of this machine, which commands would ask.
+        try (Stream<Path> all = Files.walk(files.organizations())) {
+            for (Path settings :
+                    all.filter(file -> file.toString().endsWith(".yaml")).toList()) {
+                Files.delete(settings);
+            }
+        }
     }
 
     /** What the chart knows by name: the document, and everybody's secrets. */

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
+import health.countersign.app.client.Api;
 import health.countersign.app.client.ChangeBody;
 import health.countersign.app.client.ChangeStream;
 import health.countersign.app.client.Members;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -50,6 +52,7 @@ class InstallationIT {
     private Cluster cluster;
     private Installation installation;
     private Gate gate;
+    private Tokens tokens;
     private Members members;
     private ChangeStream stream;
 
@@ -60,7 +63,7 @@ class InstallationIT {
         installation.install();
         gate = Gate.open(cluster, List.of(api(HOSPITAL), api(OFFICE), api(INSURER), STREAM), directory);
         LocalTokens issuer = LocalTokens.of(installation.files());
-        Tokens tokens = new Tokens((caller, service) -> issuer.tokenAt(service, caller, "people", Scopes.ALL));
+        tokens = new Tokens((caller, service) -> issuer.tokenAt(service, caller, "people", Scopes.ALL));
         members = new Members(
                 vertx,
                 Map.of(
@@ -131,6 +134,60 @@ class InstallationIT {
 
     @Test
     void aClaimIsCommittedWithTheCitationThatItsServiceFetched() throws Exception {
+        assertAClaimIsCommitted();
+    }
+
+    @Test
+    void theConsortiumIsAmendedAndKeysAreReplacedInRunningPods(@TempDir Path drafts) throws Exception {
+        String pods = programPods();
+        Traffic traffic = traffic().start();
+        Operator office = operator(OFFICE);
+
+        Path first = drafts.resolve("first.json");
+        agree(first, office.amend(first), List.of(HOSPITAL, OFFICE, INSURER), 2);
+        Path rekeyed = drafts.resolve("keys.json");
+        String fingerprint = office.amend(rekeyed, "--new-keys", "--address", "http://" + api(OFFICE));
+        office.addNewKeys("statefulset/" + RELEASE + "-office");
+        agree(rekeyed, fingerprint, List.of(OFFICE, INSURER), 3);
+        awaitMore(traffic);
+
+        assertAllCommitted(done(traffic.stop()));
+        assertAClaimIsCommitted();
+        assertThat(programPods()).isEqualTo(pods);
+    }
+
+    private Operator operator(OrganizationId organization) {
+        return new Operator(cluster, installation.files(), organization, gate.to(api(organization)));
+    }
+
+    /** They sign, and the notification service sees both lanes enter this version. */
+    private void agree(Path draft, String fingerprint, List<OrganizationId> signing, long version) {
+        signing.forEach(organization -> operator(organization).agree(draft, fingerprint));
+        Api notification = Api.of(vertx, gate.to(STREAM), () -> tokens.of(INSURER));
+        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+            JsonObject consortium = done(notification.get("/v1/consortium")).json();
+            assertThat(consortium.getLong("version")).isEqualTo(version);
+            assertThat(consortium.getJsonArray("lanesEntered")).containsExactly(0, 1);
+        });
+        notification.close();
+    }
+
+    /** The containers of the pods that stay; another one shows a restart. */
+    private String programPods() {
+        return cluster.kubectl(
+                        "get",
+                        "pods",
+                        "--selector=app.kubernetes.io/instance=" + RELEASE,
+                        "--field-selector=status.phase=Running",
+                        "-o",
+                        "jsonpath={range .items[*]}{.metadata.deletionTimestamp}"
+                                + " {.status.containerStatuses[*].containerID}{\"\\n\"}{end}")
+                .lines()
+                .filter(line -> line.startsWith(" "))
+                .collect(Collectors.joining());
+    }
+
+    private void assertAClaimIsCommitted() throws Exception {
         String patient = UUID.randomUUID().toString();
         String visit = UUID.randomUUID().toString();
         Accepted opened = done(traffic().open(patient));

@@ -1,0 +1,81 @@
+package health.countersign.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.app.CountersignMain;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.domain.OrganizationId;
+import health.countersign.member.keys.KeyDirectory;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import picocli.CommandLine;
+
+/** What the operator of an organization does for an amendment, as the chart's README says. */
+record Operator(Cluster cluster, ConsortiumFiles files, OrganizationId organization, URI service) {
+    private static final Pattern FINGERPRINT = Pattern.compile("Fingerprint of this amendment: (\\w+)");
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    /** Drafts an amendment into this file, and gives its fingerprint. */
+    String amend(Path draft, String... options) {
+        List<String> arguments = new ArrayList<>(List.of("amend", "--out", draft.toString()));
+        arguments.addAll(List.of(options));
+        String said = consortium(arguments);
+        Matcher fingerprint = FINGERPRINT.matcher(said);
+        assertThat(fingerprint.find()).as(said).isTrue();
+        return fingerprint.group(1);
+    }
+
+    void agree(Path draft, String fingerprint) {
+        consortium(List.of("agree", draft.toString(), "--fingerprint", fingerprint));
+    }
+
+    /** Adds the keys that {@code --new-keys} has made to the Secrets, and waits until the pod has them. */
+    void addNewKeys(String pod) throws IOException {
+        Path folder = files.organization(organization);
+        replace(organization + "-keys", files.keys(organization).toString());
+        try (Stream<Path> all = Files.list(folder)) {
+            Path next = all.filter(file -> file.getFileName().toString().startsWith("tokens.key."))
+                    .findAny()
+                    .orElseThrow();
+            replace(organization + "-tokens", folder.resolve("tokens.key").toString(), "tokens.key.next=" + next);
+        }
+        Awaitility.await()
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> assertThat(cluster.kubectl(
+                                "exec", pod, "--", "ls", PodFolder.PLACE + "keys/", PodFolder.PLACE + "outbound/"))
+                        .contains(KeyDirectory.LATER, "tokens.key.next"));
+    }
+
+    private void replace(String secret, String... sources) {
+        List<String> create =
+                new ArrayList<>(List.of("create", "secret", "generic", secret, "--dry-run=client", "-o", "yaml"));
+        Stream.of(sources).forEach(source -> create.add("--from-file=" + source));
+        cluster.kubectlWith(cluster.kubectl(create.toArray(String[]::new)), "replace", "-f", "-");
+    }
+
+    private String consortium(List<String> arguments) {
+        List<String> all = new ArrayList<>(List.of("consortium"));
+        all.addAll(arguments);
+        all.addAll(List.of(
+                "--dir", files.directory().toString(), "--as", organization.value(), "--url", service.toString()));
+        StringWriter said = new StringWriter();
+        CommandLine line = CountersignMain.commandLine();
+        line.setOut(new PrintWriter(said));
+        line.setErr(new PrintWriter(said));
+        int exit = line.execute(all.toArray(String[]::new));
+        assertThat(exit).as("%s%n%s", all, said).isZero();
+        return said.toString();
+    }
+}
