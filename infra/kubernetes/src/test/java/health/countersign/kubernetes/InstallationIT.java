@@ -1,5 +1,6 @@
 package health.countersign.kubernetes;
 
+import java.util.Objects;
 import static health.countersign.kubernetes.Installation.HOSPITAL;
 import static health.countersign.kubernetes.Installation.INSURER;
 import static health.countersign.kubernetes.Installation.OFFICE;
@@ -140,7 +141,6 @@ class InstallationIT {
     @Test
     void theConsortiumIsAmendedAndKeysAreReplacedInRunningPods(@TempDir Path drafts) throws Exception {
         String pods = programPods();
-        Traffic traffic = traffic().start();
         Operator office = operator(OFFICE);
 
         Path first = drafts.resolve("first.json");
@@ -148,12 +148,27 @@ class InstallationIT {
         Path rekeyed = drafts.resolve("keys.json");
         String fingerprint = office.amend(rekeyed, "--new-keys", "--address", "http://" + api(OFFICE));
         office.addNewKeys("statefulset/" + RELEASE + "-office");
+        Traffic traffic = traffic().start();
+        awaitMore(traffic);
         agree(rekeyed, fingerprint, List.of(OFFICE, INSURER), 3);
         awaitMore(traffic);
 
-        assertAllCommitted(done(traffic.stop()));
+        for (Accepted change : done(traffic.stop())) {
+            assertCommittedAtLast(change.change());
+        }
         assertAClaimIsCommitted();
         assertThat(programPods()).isEqualTo(pods);
+    }
+
+    /** A card that was opened for the old keys is outdated, and its author proposes it again. */
+    private void assertCommittedAtLast(String change) throws Exception {
+        Outcomes.Outcome outcome = done(outcomes.of(change));
+        if (!outcome.isCommitted()) {
+            assertThat(outcome.code()).as(outcomes.refusals(change).toString()).isEqualTo("consortium-changed");
+            assertCommittedAtLast(Awaitility.await()
+                    .atMost(PATIENCE)
+                    .until(() -> done(members.proposal(HOSPITAL, change)).json().getString("replacedBy"), Objects::nonNull));
+        }
     }
 
     private Operator operator(OrganizationId organization) {
