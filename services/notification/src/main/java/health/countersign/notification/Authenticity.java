@@ -56,7 +56,7 @@ final class Authenticity {
                             .log(
                                     fact.event() instanceof BatchDrafted
                                             ? "ignored a drafted batch that does not match its position"
-                                            : "ignored an event with an invalid signature, on the wrong lane or of an unknown version"));
+                                            : "ignored an event with an invalid signature, lane or version"));
             return facts;
         }
     }
