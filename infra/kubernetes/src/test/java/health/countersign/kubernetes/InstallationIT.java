@@ -1,6 +1,5 @@
 package health.countersign.kubernetes;
 
-import java.util.Objects;
 import static health.countersign.kubernetes.Installation.HOSPITAL;
 import static health.countersign.kubernetes.Installation.INSURER;
 import static health.countersign.kubernetes.Installation.OFFICE;
@@ -29,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -167,7 +167,11 @@ class InstallationIT {
             assertThat(outcome.code()).as(outcomes.refusals(change).toString()).isEqualTo("consortium-changed");
             assertCommittedAtLast(Awaitility.await()
                     .atMost(PATIENCE)
-                    .until(() -> done(members.proposal(HOSPITAL, change)).json().getString("replacedBy"), Objects::nonNull));
+                    .until(
+                            () -> done(members.proposal(HOSPITAL, change))
+                                    .json()
+                                    .getString("replacedBy"),
+                            Objects::nonNull));
         }
     }
 

@@ -47,16 +47,15 @@ final class Authenticity {
     record Sifted(List<Fact> facts, List<Fact> doubted) {
         /** The facts, when no more versions are to be learnt. */
         List<Fact> settle() {
-            doubted.forEach(
-                    fact -> LOG.atWarn()
-                            .addKeyValue("topic", fact.place().topic().wire())
-                            .addKeyValue("lane", fact.place().lane())
-                            .addKeyValue("offset", fact.place().offset())
-                            .addKeyValue("event", fact.event().getClass().getSimpleName())
-                            .log(
-                                    fact.event() instanceof BatchDrafted
-                                            ? "ignored a drafted batch that does not match its position"
-                                            : "ignored an event with an invalid signature, lane or version"));
+            doubted.forEach(fact -> LOG.atWarn()
+                    .addKeyValue("topic", fact.place().topic().wire())
+                    .addKeyValue("lane", fact.place().lane())
+                    .addKeyValue("offset", fact.place().offset())
+                    .addKeyValue("event", fact.event().getClass().getSimpleName())
+                    .log(
+                            fact.event() instanceof BatchDrafted
+                                    ? "ignored a drafted batch that does not match its position"
+                                    : "ignored an event with an invalid signature, lane or version"));
             return facts;
         }
     }
