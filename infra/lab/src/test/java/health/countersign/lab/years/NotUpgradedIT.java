@@ -1,0 +1,118 @@
+package health.countersign.lab.years;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.List;
+import java.nio.file.Files;
+import org.junit.jupiter.api.BeforeEach;
+import java.util.ArrayList;
+import org.junit.jupiter.api.AfterEach;
+import static org.awaitility.Awaitility.await;
+import health.countersign.app.console.LogFile;
+import health.countersign.lab.run.AnyProgram;
+import health.countersign.processes.LongCampaign;
+import health.countersign.lab.years.Office.Card;
+import health.countersign.processes.Command;
+import health.countersign.processes.OwnProcess;
+import health.countersign.processes.ProcessSpec;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.CleanupMode;
+
+/** One organization runs the programs of the last release, which is built from this repository's history. */
+@Tag("campaign")
+@LongCampaign
+class NotUpgradedIT {
+    private static final String RELEASE = "5511a7d0";
+    private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path root;
+
+    private final List<OwnProcess> released = new ArrayList<>();
+    private Path launcher;
+    private Valley valley;
+
+    /** Where {@code infra/compare} keeps it, too. */
+    @BeforeEach
+    void buildTheRelease() {
+        String commit = Command.run(ROOT, "git", "rev-parse", RELEASE).strip();
+        Path tree = Path.of(System.getProperty("user.home"), ".cache", "countersign", "compare", commit);
+        launcher = tree.resolve("countersign");
+        if (Files.notExists(launcher)) {
+            Command.run(ROOT, "git", "clone", "-q", ROOT.toString(), tree.toString());
+            Command.run(tree, "git", "checkout", "-q", commit);
+        }
+        Command.run(tree, launcher.toString(), "--version");
+    }
+
+    @AfterEach
+    void endTheRelease() {
+        released.forEach(OwnProcess::kill);
+    }
+
+    @Test
+    void itIsKeptFromSigningAndIfItMissesAnEpochAllTheSameItsViewHeals() throws Exception {
+        LogFile.quiet(false);
+        try (Grounds grounds = new EmbeddedGrounds();
+                Valley founded = new Valley(root, grounds)) {
+            valley = founded;
+            valley.found();
+            Office ward = valley.office("ward");
+            Office clinic = valley.office("clinic");
+            Card card = ward.open();
+
+            OwnProcess old = goBack();
+            OwnProcess validator = release(AnyProgram.VALIDATOR);
+            String fingerprint = valley.propose("ward", "").fingerprint();
+            String signing = "consortium agree @ward/amendment.json --dir @clinic --fingerprint " + fingerprint;
+            assertThat(valley.run(signing).text()).contains("not signed", "Upgrade it first");
+            ward.awaitEntries(card, clinic.observe(card));
+
+            upgrade(old);
+            valley.succeed(signing);
+            OwnProcess blind = goBack();
+            valley.agree(fingerprint, "lab");
+            validator.terminate(Valley.PATIENCE);
+            valley.awaitNextVersion();
+            String missed = ward.observe(card);
+            await().atMost(Valley.PATIENCE).until(() -> blind.logTail(200).contains("failed verification"));
+            assertThat(clinic.get(card.path() + "/history").json().getJsonArray("changes")).hasSize(2);
+
+            upgrade(blind);
+            valley.awaitVersion("clinic");
+            ward.awaitEntries(card, clinic.observe(card));
+            clinic.awaitEntries(card, missed);
+            await().atMost(Valley.PATIENCE).untilAsserted(() -> {
+                assertThat(clinic.get(card.path() + "/history").json().getJsonArray("changes")).hasSize(4);
+                assertThat(clinic.get(card.path()).json().getJsonArray("flags")).isEmpty();
+            });
+            valley.succeed("verify --consortium @lab/consortium.json --ledger " + grounds.ledger());
+        }
+    }
+
+    /** The clinic's service, on the same view. */
+    private OwnProcess goBack() {
+        valley.service("clinic").process().terminate(Valley.PATIENCE);
+        OwnProcess service = release(AnyProgram.MEDICAL);
+        service.await("was ready", Valley.PATIENCE, valley.service("clinic")::isReady);
+        return service;
+    }
+
+    private void upgrade(OwnProcess old) {
+        old.terminate(Valley.PATIENCE);
+        valley.service("clinic").restart();
+        valley.service("clinic").awaitReady();
+    }
+
+    private OwnProcess release(AnyProgram program) {
+        List<String> command = List.of(
+                launcher.toString(), "run", program.toString(), "--settings", valley.settings("clinic", program).toString());
+        OwnProcess process = OwnProcess.start(new ProcessSpec(
+                "released-" + released.size(), command, Map.of("JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1"), valley.path("logs")));
+        released.add(process);
+        return process;
+    }
+}
