@@ -28,8 +28,8 @@ public final class MissedEpochs {
                         "SELECT value FROM meta WHERE name = ?", row -> Long.parseLong(row.getString(1)), name(lane))
                 .orElse(0L);
         List<Long> faults = session.list(
-                "SELECT seq FROM faults WHERE lane = ? AND seq > ? AND change_id IS NULL AND code IN ('lock', 'metadata')"
-                        + " ORDER BY seq",
+                "SELECT seq FROM faults WHERE lane = ? AND seq > ? AND change_id IS NULL"
+                        + " AND code IN ('lock', 'metadata') ORDER BY seq",
                 row -> row.getLong(1),
                 lane,
                 confirmed);

@@ -15,7 +15,8 @@ import java.util.function.Predicate;
 /** Committed changes that this organization should read and cannot: their contents are not here, or are damaged. */
 public final class MissingContents {
     private static final String SELECT = "SELECT m.change_id, m.card, m.section, "
-            + " COALESCE(NULLIF(p.content, 'closed'), 'unavailable') FROM missing_contents m LEFT JOIN proposals p ON p.change_id = m.change_id ";
+            + " COALESCE(NULLIF(p.content, 'closed'), 'unavailable')"
+ + " FROM missing_contents m LEFT JOIN proposals p ON p.change_id = m.change_id ";
     private static final String LISTED = "missing contents listed";
     private static final int AT_ONCE = 500;
 

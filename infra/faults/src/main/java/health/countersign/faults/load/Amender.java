@@ -47,8 +47,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Amends the consortium while changes are sent and faults happen: nothing changes, an author gets new keys, a laboratory
- * joins whose service never runs while a policy and the quorum of seals change, cards are handed to it, it is expelled.
+ * Amends the consortium while changes are sent and faults happen: nothing changes; an author gets new keys; a policy
+ * changes, and a laboratory joins whose service never runs; cards are handed to it; it is expelled.
  */
 public final class Amender implements AutoCloseable {
     private static final long PATIENCE_NANOS = Duration.ofMinutes(6).toNanos();

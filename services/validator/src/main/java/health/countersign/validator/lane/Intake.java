@@ -84,7 +84,7 @@ final class Intake {
         }
     }
 
-    /** Whether something counts in the epoch that is about to begin: whoever said it has seen that, and says it again. */
+    /** Whether something counts in the epoch that is about to begin: who said it has seen that, and repeats it. */
     private boolean isEarly(Predicate<BatchCheck> counts) {
         return parts.asked()
                 .filter(next -> counts.test(new BatchCheck(epoch.next(next), verifier)))
