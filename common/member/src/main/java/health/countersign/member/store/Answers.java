@@ -88,7 +88,8 @@ public final class Answers {
     /** Keeps the same answer with the signature of a new key. */
     public void replaceOwn(Answer answer) {
         session.update(
-                "UPDATE signed_proposals SET own_answer = ?" + " WHERE ord = (SELECT ord FROM proposals WHERE change_id = ?)",
+                "UPDATE signed_proposals SET own_answer = ?"
+                        + " WHERE ord = (SELECT ord FROM proposals WHERE change_id = ?)",
                 bytes(answer),
                 answer.change().hex());
     }

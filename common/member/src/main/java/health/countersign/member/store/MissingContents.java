@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 public final class MissingContents {
     private static final String SELECT = "SELECT m.change_id, m.card, m.section, "
             + " COALESCE(NULLIF(p.content, 'closed'), 'unavailable')"
- + " FROM missing_contents m LEFT JOIN proposals p ON p.change_id = m.change_id ";
+            + " FROM missing_contents m LEFT JOIN proposals p ON p.change_id = m.change_id ";
     private static final String LISTED = "missing contents listed";
     private static final int AT_ONCE = 500;
 

@@ -236,7 +236,8 @@ public final class Proposals {
     /** A change that was closed to this organization is not any more, and this is its ciphertext. */
     public void reopen(ChangeId change, Bytes ciphertext) {
         session.update(
-                "UPDATE signed_proposals SET ciphertext = ?" + " WHERE ord = (SELECT ord FROM proposals WHERE change_id = ?)",
+                "UPDATE signed_proposals SET ciphertext = ?"
+                        + " WHERE ord = (SELECT ord FROM proposals WHERE change_id = ?)",
                 ciphertext.array(),
                 change.hex());
         content(change, ContentState.WAITING);

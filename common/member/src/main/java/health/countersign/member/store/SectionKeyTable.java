@@ -59,7 +59,8 @@ public final class SectionKeyTable {
     /** Keeps the index key that a handover brings. */
     public void addIndex(CardId card, Section section, ChangeId handover, Bytes index) {
         session.update(
-                "INSERT INTO index_keys (card, section, change_id, index_key) VALUES (?, ?, ?, ?)" + " ON CONFLICT DO NOTHING",
+                "INSERT INTO index_keys (card, section, change_id, index_key) VALUES (?, ?, ?, ?)"
+                        + " ON CONFLICT DO NOTHING",
                 card.value(),
                 section.wire(),
                 handover.hex(),

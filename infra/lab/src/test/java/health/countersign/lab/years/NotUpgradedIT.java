@@ -1,25 +1,26 @@
 package health.countersign.lab.years;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.List;
-import java.nio.file.Files;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.ArrayList;
-import org.junit.jupiter.api.AfterEach;
 import static org.awaitility.Awaitility.await;
+
 import health.countersign.app.console.LogFile;
 import health.countersign.lab.run.AnyProgram;
-import health.countersign.processes.LongCampaign;
 import health.countersign.lab.years.Office.Card;
 import health.countersign.processes.Command;
+import health.countersign.processes.LongCampaign;
 import health.countersign.processes.OwnProcess;
 import health.countersign.processes.ProcessSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
 
 /** One organization runs the programs of the last release, which is built from this repository's history. */
 @Tag("campaign")
@@ -79,14 +80,16 @@ class NotUpgradedIT {
             valley.awaitNextVersion();
             String missed = ward.observe(card);
             await().atMost(Valley.PATIENCE).until(() -> blind.logTail(200).contains("failed verification"));
-            assertThat(clinic.get(card.path() + "/history").json().getJsonArray("changes")).hasSize(2);
+            assertThat(clinic.get(card.path() + "/history").json().getJsonArray("changes"))
+                    .hasSize(2);
 
             upgrade(blind);
             valley.awaitVersion("clinic");
             ward.awaitEntries(card, clinic.observe(card));
             clinic.awaitEntries(card, missed);
             await().atMost(Valley.PATIENCE).untilAsserted(() -> {
-                assertThat(clinic.get(card.path() + "/history").json().getJsonArray("changes")).hasSize(4);
+                assertThat(clinic.get(card.path() + "/history").json().getJsonArray("changes"))
+                        .hasSize(4);
                 assertThat(clinic.get(card.path()).json().getJsonArray("flags")).isEmpty();
             });
             valley.succeed("verify --consortium @lab/consortium.json --ledger " + grounds.ledger());
@@ -109,9 +112,16 @@ class NotUpgradedIT {
 
     private OwnProcess release(AnyProgram program) {
         List<String> command = List.of(
-                launcher.toString(), "run", program.toString(), "--settings", valley.settings("clinic", program).toString());
+                launcher.toString(),
+                "run",
+                program.toString(),
+                "--settings",
+                valley.settings("clinic", program).toString());
         OwnProcess process = OwnProcess.start(new ProcessSpec(
-                "released-" + released.size(), command, Map.of("JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1"), valley.path("logs")));
+                "released-" + released.size(),
+                command,
+                Map.of("JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1"),
+                valley.path("logs")));
         released.add(process);
         return process;
     }
