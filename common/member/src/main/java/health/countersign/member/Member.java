@@ -143,9 +143,14 @@ public final class Member {
         this.contacts = new Contacts(self.id(), self::epoch);
         ClaimCitations citations = ClaimCitations.of(vertx, self, work, outbound(), Scopes.CITE);
         MemberApi.Way way = new MemberApi.Way(citations, submitter);
-        ReadsElsewhere elsewhere = new ReadsElsewhere(vertx, outbound(), Scopes.READS);
         Sentences sentences = new Sentences(rules.catalogue());
-        this.api = new MemberApi(new MemberApi.Inside(
+        this.api = new MemberApi(insideOfApi(way, sentences));
+        this.fhir = new FhirApi(new FhirApi.Inside(self, work, way, arrivals, tools.clock(), sentences), tools.fhir());
+    }
+
+    private MemberApi.Inside insideOfApi(MemberApi.Way way, Sentences sentences) {
+        ReadsElsewhere elsewhere = new ReadsElsewhere(vertx, outbound(), Scopes.READS);
+        return new MemberApi.Inside(
                 self,
                 work,
                 way,
@@ -155,8 +160,7 @@ public final class Member {
                 tools.clock(),
                 sentences,
                 amendments,
-                tools.certificates()));
-        this.fhir = new FhirApi(new FhirApi.Inside(self, work, way, arrivals, tools.clock(), sentences), tools.fhir());
+                tools.certificates());
     }
 
     /**
