@@ -33,7 +33,11 @@ public final class HandoverReader {
 
     private HandoverReader() {}
 
-    /** @throws MalformedException if the body is no handover */
+    /**
+     * The submission that gives the card the parties in the body.
+     *
+     * @throws MalformedException if the body is no handover
+     */
     public static Submission read(MemberIdentity self, CardId card, byte[] body) {
         Fields fields = Fields.of(tree(body));
         List<OrganizationId> parties = fields.list("parties", id -> new OrganizationId((String) id));
