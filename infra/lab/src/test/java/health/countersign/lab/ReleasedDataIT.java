@@ -1,6 +1,7 @@
 package health.countersign.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import health.countersign.app.CountersignMain;
@@ -79,17 +80,7 @@ class ReleasedDataIT {
             }
             assertThat(changes(clients)).isEqualTo(CHANGES + 1);
             assertThat(said(files, "verify")).contains("lane 0: valid, 7 transactions, 6 changes", "verified");
-            amend(laptop, files);
-            amend(
-                    laptop,
-                    files,
-                    "--new-keys",
-                    "--address",
-                    laptop.addresses().services().get(HOSPITAL).toString());
-            String withNewKeys = correct(clients, observationOf(clients, HOSPITAL, correction), 135);
-            assertThat(value(observationOf(clients, new OrganizationId("clinic"), withNewKeys)))
-                    .isEqualTo(135);
-            observationOf(clients, HOSPITAL, withNewKeys);
+            replaceKeysAndCorrectAgain(laptop, files, clients, correction);
             said(files, "export", "--card", CARD, "--out", pack.toString());
         }
 
@@ -131,6 +122,17 @@ class ReleasedDataIT {
         }
     }
 
+    private static void replaceKeysAndCorrectAgain(
+            Laptop laptop, ConsortiumFiles files, ConsortiumClients clients, String earlier) {
+        String address = laptop.addresses().services().get(HOSPITAL).toString();
+        amend(laptop, files);
+        amend(laptop, files, "--new-keys", "--address", address);
+        String withNewKeys = correct(clients, observationOf(clients, HOSPITAL, earlier), 135);
+        assertThat(value(observationOf(clients, new OrganizationId("clinic"), withNewKeys)))
+                .isEqualTo(135);
+        observationOf(clients, HOSPITAL, withNewKeys);
+    }
+
     /** The hospital drafts it, everybody agrees, and every lane enters it. */
     private static void amend(Laptop laptop, ConsortiumFiles files, String... options) {
         long next = versions(files).get(0) + 1;
@@ -147,8 +149,7 @@ class ReleasedDataIT {
                 : List.of(HOSPITAL, new OrganizationId("clinic"), new OrganizationId("insurer"));
         signers.forEach(
                 id -> said(files, "consortium", "agree", file, "--as", id.value(), "--fingerprint", fingerprint));
-        org.awaitility.Awaitility.await()
-                .atMost(Duration.ofMinutes(2))
+        await().atMost(Duration.ofMinutes(2))
                 .untilAsserted(() -> assertThat(versions(files)).containsOnly(next));
     }
 
@@ -193,8 +194,7 @@ class ReleasedDataIT {
 
     /** The same when the organization has applied this change. */
     private static JsonObject observationOf(ConsortiumClients clients, OrganizationId organization, String change) {
-        return org.awaitility.Awaitility.await()
-                .atMost(Duration.ofMinutes(2))
+        return await().atMost(Duration.ofMinutes(2))
                 .until(
                         () -> observation(clients, organization),
                         entry -> entry.getString("version").equals(change));
