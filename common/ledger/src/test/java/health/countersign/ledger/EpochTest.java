@@ -49,7 +49,6 @@ class EpochTest {
         assertThat(List.of(
                         SECOND.amend(),
                         SECOND.amend().joining(PHARMACY, "medical"),
-                        SECOND.amend().without(HOSPITAL_B),
                         SECOND.amend().renewing(CLINIC),
                         SECOND.amend().renewing(HOSPITAL_A, "seal"),
                         SECOND.amend().endorsing(Section.MEDICAL, "any(role:medical)")))
@@ -64,6 +63,7 @@ class EpochTest {
         assertThat(List.of(
                         SECOND.amend().renewing(HOSPITAL_A, "approval"),
                         SECOND.amend().without(HOSPITAL_A),
+                        SECOND.amend().without(HOSPITAL_B),
                         SECOND.amend().endorsing(Section.IDENTITY, "any(role:medical)"),
                         SECOND.amend().terms(Section.IDENTITY, fewer)))
                 .allMatch(amendment -> after(amendment).outdates(OPEN));
