@@ -181,6 +181,7 @@ public final class LaneStreams {
         return vertx.executeBlocking(
                 () -> {
                     last().ifPresent(LaneStreams::close);
+                    copy.release();
                     return null;
                 },
                 false);

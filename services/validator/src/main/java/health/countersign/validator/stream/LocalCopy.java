@@ -46,6 +46,7 @@ final class LocalCopy {
     private final String changelog;
     private final Path note;
     private final InstantSource clock = WallClock.system();
+    private boolean released;
 
     LocalCopy(StreamsSettings settings, KafkaSettings kafka) {
         this.settings = settings;
@@ -166,7 +167,15 @@ final class LocalCopy {
         }
     }
 
-    private void write(String text) {
+    /** A renewal that is still under way writes nothing after this: the directory may be somebody else's by then. */
+    synchronized void release() {
+        released = true;
+    }
+
+    private synchronized void write(String text) {
+        if (released) {
+            return;
+        }
         try {
             Path next = note.resolveSibling(note.getFileName() + ".next");
             Files.writeString(next, text);
