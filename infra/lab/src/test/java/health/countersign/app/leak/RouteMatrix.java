@@ -65,6 +65,7 @@ public final class RouteMatrix {
         }
         known.put("POST /v1/cards", () -> own(HttpMethod.POST, "/v1/cards", 400));
         known.put("POST /v1/cards/:card/changes", () -> cards("/changes", HttpMethod.POST, parties -> 400));
+        known.put("POST /v1/cards/:card/parties", () -> cards("/parties", HttpMethod.POST, parties -> 400));
         known.put("GET /v1/catalogue", () -> own(HttpMethod.GET, "/v1/catalogue", 200));
         known.put("GET /v1/cards", () -> own(HttpMethod.GET, "/v1/cards?limit=999", 200));
         known.put("GET /v1/cards/:card", () -> cards("", HttpMethod.GET, this::toParty));
