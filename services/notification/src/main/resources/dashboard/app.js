@@ -36,7 +36,7 @@ class Page {
     this.cards = 0;
     this.filters = new Filters(consortium, () => this.touch());
     this.flow = new Flow(consortium, (change) => this.select(change));
-    this.members = new Members(consortium, () => this.showMembers());
+    this.members = new Members(consortium, records, () => this.showMembers());
     this.detail = new Detail(consortium, this.members.element, {
       close: () => this.close(),
       showCard: (card) => this.filters.showCard(card),
@@ -91,6 +91,7 @@ class Page {
   }
 
   async lookAtMembers() {
+    this.members.askWhatWaits();
     try {
       this.consortium.take(await this.server.ask('v1/consortium'));
       this.members.show();

@@ -2,6 +2,7 @@
 
 import { amendments } from './amendments.js';
 import { byId, el, fullTime, setText, timeOfDay } from './elements.js';
+import { waiting } from './waiting.js';
 
 /** Whoever has said nothing for so long, while others have, is silent. */
 const SILENT_MILLIS = 60_000;
@@ -9,14 +10,25 @@ const SILENT_MILLIS = 60_000;
 const heard = (member) => Date.parse(member.lastHeard ?? '');
 
 export class Members {
-  /** @param open shows the list */
-  constructor(consortium, open) {
-    this.consortium = consortium;
+  /**
+   * @param records the service of the reader's organization, if its address is known
+   * @param open shows the list
+   */
+  constructor(consortium, records, open) {
+    Object.assign(this, { consortium, records });
+    this.waiting = el('div', { id: 'waiting' });
     this.amendments = el('div');
     this.list = el('ul', { class: 'members' });
-    this.element = el('section', { 'aria-labelledby': 'members-title' }, el('h2', { id: 'members-title' }, 'Members'), this.list, this.amendments);
+    this.element = el('section', { 'aria-labelledby': 'members-title' }, el('h2', { id: 'members-title' }, 'Members'), this.list, this.waiting, this.amendments);
     byId('members').addEventListener('click', open);
     this.show();
+    this.askWhatWaits();
+  }
+
+  async askWhatWaits() {
+    if (!this.records) return;
+    const status = await this.records.ask('v1/consortium/status').catch(() => null);
+    this.waiting.replaceChildren(...waiting(status, this.consortium));
   }
 
   show() {
@@ -36,7 +48,7 @@ export class Members {
     const button = byId('members');
     button.hidden = false;
     button.dataset.silent = String(silent.length > 0);
-    const waiting = pending.length ? `, ${pending.length} amendment${pending.length > 1 ? 's' : ''} pending` : '';
-    setText(button, `${organizations.length} members${silent.length ? `, ${silent.length} silent` : ''}${waiting}`);
+    const proposed = pending.length ? `, ${pending.length} amendment${pending.length > 1 ? 's' : ''} pending` : '';
+    setText(button, `${organizations.length} members${silent.length ? `, ${silent.length} silent` : ''}${proposed}`);
   }
 }

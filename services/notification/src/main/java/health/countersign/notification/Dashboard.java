@@ -22,6 +22,7 @@ final class Dashboard {
             "search.js",
             "members.js",
             "amendments.js",
+            "waiting.js",
             "stream.js",
             "changes.js",
             "consortium.js",

@@ -3,8 +3,10 @@ package health.countersign.app.laptop;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalTokens;
@@ -64,7 +66,7 @@ class WhereIsMyClaimIT {
         eventually(page.locator("#caller")).hasText("as Hospital A", patiently());
 
         find(page, "R-2026-117");
-        eventually(page.locator("#detail h2")).containsText("Committed", containing());
+        eventually(page.locator("#detail h2").first()).containsText("Committed", containing());
         eventually(page.locator("#detail .facts")).containsText(change, containing());
         eventually(page.locator("#detail .step[data-kind=told]")).containsText("Hospital A", containing());
         eventually(page.locator("#found-text")).hasText("R-2026-117: 1 change", patiently());
@@ -87,6 +89,32 @@ class WhereIsMyClaimIT {
         find(page, "R-2026-118");
         eventually(page.locator("#found-text")).hasText("Nothing found for R-2026-118", patiently());
         assertThat(chromium.complaints()).isEmpty();
+    }
+
+    @Test
+    void theOwnServiceSaysWhatWaitsForWhomAndWhichCertificateEnds() {
+        Page page = chromium.page(Chromium.WIDE);
+        page.navigate(laptop.dashboard(HOSPITAL).toString());
+        Locator waiting = page.locator("#waiting");
+        eventually(waiting).containsText("No change that Hospital A knows of waits", containing());
+
+        // Nobody is away on this machine, and it has no certificates.
+        page.route("**/v1/consortium/status", route -> {
+            APIResponse real = route.fetch();
+            JsonObject status = new JsonObject(real.text()).mergeIn(new JsonObject("""
+                    {"waiting":[{"section":"medical","awaiting":["hospital-b"],"changes":7,"since":1777799560000},
+                                {"section":"billing","awaiting":[],"changes":1,"since":1777799560000}],
+                     "certificates":[{"use":"kafka","subject":"CN=<hospital-a>","ends":1700000000000},
+                                     {"use":"http","subject":"CN=records","ends":7700000000000}]}"""));
+            route.fulfill(new Route.FulfillOptions().setResponse(real).setBody(status.encode()));
+        });
+        page.locator("#members").click();
+
+        eventually(waiting).containsText("7 changes for Hospital B", containing());
+        eventually(waiting).containsText("1 change for seals", containing());
+        eventually(waiting.locator("[data-soon=true]")).containsText("CN=<hospital-a>Kafkaended", containing());
+        eventually(waiting.locator("[data-soon=false]")).containsText("CN=recordsHTTPSends", containing());
+        page.close();
     }
 
     private static void find(Page page, String text) {
