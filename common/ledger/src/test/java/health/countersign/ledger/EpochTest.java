@@ -49,7 +49,7 @@ class EpochTest {
         assertThat(List.of(
                         SECOND.amend(),
                         SECOND.amend().joining(PHARMACY, "medical"),
-                        SECOND.amend().renewing(CLINIC),
+                        SECOND.amend().renewing(CLINIC, "approval"),
                         SECOND.amend().renewing(HOSPITAL_A, "seal"),
                         SECOND.amend().endorsing(Section.MEDICAL, "any(role:medical)")))
                 .noneMatch(amendment -> after(amendment).outdates(OPEN));
@@ -62,6 +62,7 @@ class EpochTest {
 
         assertThat(List.of(
                         SECOND.amend().renewing(HOSPITAL_A, "approval"),
+                        SECOND.amend().renewing(CLINIC, "wrapping"),
                         SECOND.amend().without(HOSPITAL_A),
                         SECOND.amend().without(HOSPITAL_B),
                         SECOND.amend().endorsing(Section.IDENTITY, "any(role:medical)"),
