@@ -56,9 +56,13 @@ final class AmendmentApi {
         this.recorder = recorder;
     }
 
-    /** They stand on the ledger, and are as public as the consortium file. */
+    /**
+     * Amendments stand on the ledger, and are as public as the consortium file. Dashboards ask for the status from
+     * other origins, and a browser asks first whether it may, without a token.
+     */
     void mountOpen(Router router) {
         router.get("/v1/consortium/amendments").handler(this::entered);
+        router.route("/v1/consortium/status").handler(new CrossOrigin());
     }
 
     void mount(Router router) {

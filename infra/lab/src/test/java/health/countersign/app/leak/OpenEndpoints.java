@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** The matrix of what belongs to no section: the notification service, and what every program's operator asks. */
 public final class OpenEndpoints {
-    private static final Set<String> OPERATOR = Set.of("GET /livez", "GET /metrics", "GET /readyz");
+    private static final Set<String> OPERATOR = Set.of("GET /livez", "GET /metrics", "GET /readyz", "GET /version");
     private static final List<String> DASHBOARD = List.of(
             "",
             "index.html",
@@ -30,6 +30,8 @@ public final class OpenEndpoints {
             "report.js",
             "search.js",
             "members.js",
+            "amendments.js",
+            "waiting.js",
             "settings.json",
             "stream.js",
             "changes.js",

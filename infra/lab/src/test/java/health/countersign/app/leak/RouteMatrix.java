@@ -91,6 +91,7 @@ public final class RouteMatrix {
     private void addConsortium() {
         String amendments = "/v1/consortium/amendments";
         known.put("GET " + amendments, () -> everybody(amendments));
+        known.put("* /v1/consortium/status", () -> {}); // lets pages of other origins read the answers
         for (String path : List.of("/v1/consortium/status", "/v1/consortium/epochs")) {
             known.put("GET " + path, () -> own(HttpMethod.GET, path, 200));
         }
