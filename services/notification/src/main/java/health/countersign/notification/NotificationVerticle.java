@@ -108,7 +108,7 @@ public final class NotificationVerticle extends VerticleBase {
                         sockets,
                         events,
                         bearer,
-                        new TicketApi(tickets, entitlement),
+                        new TicketApi(tickets),
                         new ConsortiumApi(versions, entitlement, agreed.sentences(), narration.voices()),
                         new ReadsApi(vertx, entitlement, reads, recorder),
                         new TraceApi(streams))

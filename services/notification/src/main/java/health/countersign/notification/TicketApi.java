@@ -7,12 +7,10 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 
 /** {@code POST /v1/tickets}: exchanges a bearer token for a ticket that opens one stream. */
-record TicketApi(Tickets tickets, Entitlement entitlement) implements Handler<RoutingContext> {
+record TicketApi(Tickets tickets) implements Handler<RoutingContext> {
     @Override
     public void handle(RoutingContext context) {
-        Reader reader = new Reader(Bearer.caller(context, Scopes.READ), Purpose.of(context.request()));
-        entitlement.requireMember(reader.organization());
-        String ticket = tickets.issue(reader);
+        String ticket = tickets.issue(new Reader(Bearer.caller(context, Scopes.READ), Purpose.of(context.request())));
         context.response()
                 .setStatusCode(201)
                 .putHeader("content-type", "application/json")

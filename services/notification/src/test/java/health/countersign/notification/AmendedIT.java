@@ -104,7 +104,6 @@ class AmendedIT {
             assertThat(socket.closed().get(2, TimeUnit.MINUTES)).isEqualTo(CloseCode.WITHDRAWN.number());
             await().until(() -> source.refused() == 403);
         }
-        assertThat(Http.post(stage, "/v1/tickets", token).statusCode()).isEqualTo(403);
         assertThat(Http.get(stage, "/v1/trace/any", token).statusCode()).isEqualTo(403);
     }
 

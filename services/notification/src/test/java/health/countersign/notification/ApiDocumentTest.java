@@ -23,7 +23,7 @@ class ApiDocumentTest {
                         new StreamApi(vertx, null, null, null, limits),
                         new EventsApi(vertx, null, null, null, limits),
                         RoutingContext::next,
-                        new TicketApi(null, null),
+                        new TicketApi(null),
                         new ConsortiumApi(null, null, null, null),
                         new ReadsApi(null, null, null, null),
                         new TraceApi(null))
