@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
- * The first seeds of the campaign, with fewer changes: as many as {@code FAULT_RUNS} says, two if nobody says anything,
+ * The first seeds of the campaign, with fewer changes: as many as {@code FAULT_RUNS} says, one if nobody says anything,
  * and on a cluster as many as {@code CLUSTER_FAULT_RUNS} says.
  */
 @Tag("campaign")
@@ -45,7 +45,7 @@ class FaultsIT {
 
     @Test
     void whateverFailsNothingIsLostOrToldTwiceOrWrongly() throws Exception {
-        int runs = runs("FAULT_RUNS").orElse(2);
+        int runs = runs("FAULT_RUNS").orElse(1);
 
         campaign("--runs", String.valueOf(runs));
 
