@@ -69,7 +69,7 @@ class NotUpgradedIT {
             OwnProcess validator = release(AnyProgram.VALIDATOR);
             String fingerprint = valley.propose("ward", "").fingerprint();
             String signing = "consortium agree @ward/amendment.json --dir @clinic --fingerprint " + fingerprint;
-            assertThat(valley.run(signing).text()).contains("not signed", "Upgrade it first");
+            assertThat(valley.run(signing).text()).contains("knows no amendments: upgrade it first");
             ward.awaitEntries(card, clinic.observe(card));
 
             upgrade(old);
