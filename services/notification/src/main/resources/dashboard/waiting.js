@@ -20,11 +20,11 @@ function certificate({ use, subject, ends }) {
     el('span', { class: 'quiet' }, USES[use] ?? use), line(`${left > 0 ? 'ends' : 'ended'} ${fullTime(ends)}`));
 }
 
-/** Headings and lists. @param status of the reader's service, or null if it does not answer */
+/** Headings and lists. @param status of the reader's service, or null if it gave none */
 export function waiting(status, consortium) {
   const title = el('h2', {}, 'Waiting');
   const own = consortium.name(consortium.caller);
-  if (!status) return [title, el('p', { class: 'quiet' }, `The service of ${own} does not answer.`)];
+  if (!status) return [title, el('p', { class: 'quiet' }, `The service of ${own} does not answer, or does not accept your sign-in.`)];
   const list = status.waiting.length
     ? el('ul', { class: 'amendments' }, ...status.waiting.map((each) => changes(each, consortium)))
     : el('p', { class: 'quiet' }, `No change that ${own} knows of waits.`);
