@@ -212,13 +212,18 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
             bySink.computeIfAbsent(sink(event), sink -> new ArrayList<>()).add(event);
         }
         bySink.forEach((sink, events) -> forward(sink, events, timestamp));
-        commit(bySink.keySet());
+        commit(bySink.keySet(), timestamp);
     }
 
-    /** Until a transaction ends nobody reads what comes after it in these topics, such as that a batch is committed. */
-    private void commit(Set<String> sinks) {
+    /**
+     * Until a transaction ends nobody reads what comes after it in these topics, such as that a batch is committed.
+     * The pause runs to when the record was appended: where a commit takes longer than the pause, a lane that is behind
+     * would else read one record for each commit, and never catch up.
+     */
+    private void commit(Set<String> sinks, long appended) {
         long now = context.currentSystemTimeMs();
-        if (sinks.contains(LaneTopology.BATCHES) || (!sinks.isEmpty() && now - lastCommit >= PAUSE_MILLIS)) {
+        boolean paused = Math.min(now, appended) - lastCommit >= PAUSE_MILLIS;
+        if (sinks.contains(LaneTopology.BATCHES) || (!sinks.isEmpty() && paused)) {
             lastCommit = now;
             context.commit();
         }

@@ -45,6 +45,7 @@ class LaneProcessorTest {
     private Path directory;
 
     private long offset;
+    private long appended = START.toEpochMilli();
 
     @Test
     void whatIsSaidWhileABatchIsInFlightEndsItsTransactionUnlessOneHasJustEnded() {
@@ -58,8 +59,23 @@ class LaneProcessorTest {
         assertThat(context.committed()).as("at once after another").isFalse();
 
         context.setCurrentSystemTimeMs(context.currentSystemTimeMs() + 1_000);
+        appended = context.currentSystemTimeMs();
         endorse(context, 3);
         assertThat(context.committed()).as("after a pause").isTrue();
+    }
+
+    @Test
+    void aLaneThatIsBehindDoesNotCommitAfterEachRecordHoweverLongACommitTakes() {
+        MockProcessorContext<byte[], byte[]> context = begin();
+        endorse(context, 1);
+        context.resetCommit();
+
+        for (int card = 2; card < 6; card++) {
+            context.setCurrentSystemTimeMs(context.currentSystemTimeMs() + 1_000);
+            endorse(context, card);
+        }
+
+        assertThat(context.committed()).isFalse();
     }
 
     private MockProcessorContext<byte[], byte[]> begin() {
@@ -86,6 +102,6 @@ class LaneProcessorTest {
 
     private void tell(MockProcessorContext<byte[], byte[]> context, Topic topic, Event event) {
         context.setRecordMetadata(topic.wire(), 0, offset++);
-        processor.process(new Record<>(null, EventCodec.encode(List.of(event)), START.toEpochMilli()));
+        processor.process(new Record<>(null, EventCodec.encode(List.of(event)), appended));
     }
 }
