@@ -52,6 +52,7 @@ public final class AmendmentDesk {
     private final EventLog log;
     private final SealDesk seals;
     private final Ballots ballots;
+    private final AskingPace pace = new AskingPace();
     private Future<EventReader> reader = Future.failedFuture("not joined yet");
     private Future<?> looking = Future.succeededFuture();
     private boolean again;
@@ -194,6 +195,7 @@ public final class AmendmentDesk {
             int lane = i;
             Optional<Amendment> next = self.epochs().after(versions.get(lane));
             (lane == 0 && next.isEmpty() ? agreed() : next)
+                    .filter(amendment -> pace.isDue(lane, amendment.version(), looks))
                     .ifPresent(amendment -> asked.add(
                             log.append(Topic.SEALS, lane, self.id().value(), List.of(new EpochAsked(amendment)))));
         }
