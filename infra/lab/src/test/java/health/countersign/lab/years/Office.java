@@ -70,15 +70,23 @@ record Office(String id, Path directory, int port) {
     /** A new card, once it is committed. */
     Card open() {
         String patient = UUID.randomUUID().toString();
-        JsonObject accepted = committed(submit("/v1/cards", FhirSamples.patient(patient)));
+        JsonObject accepted = committed(insist("/v1/cards", FhirSamples.patient(patient)));
         return new Card(accepted.getString("card"), patient);
     }
 
     /** Adds an Observation, and gives its id once it is committed. */
     String observe(Card card) {
         String entry = UUID.randomUUID().toString();
-        committed(submit(card.path() + "/changes", FhirSamples.observation(entry, card.patient(), 70)));
+        committed(insist(card.path() + "/changes", FhirSamples.observation(entry, card.patient(), 70)));
         return entry;
+    }
+
+    /** As a client does that is told to try again later. */
+    private Told insist(String path, byte[] resource) {
+        return await().pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .atMost(Valley.PATIENCE)
+                .until(() -> submit(path, resource), told -> told.status() != 503);
     }
 
     private JsonObject committed(Told accepted) {

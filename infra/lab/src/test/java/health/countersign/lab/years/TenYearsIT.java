@@ -184,13 +184,17 @@ class TenYearsIT {
         valley.amend("ward", "--remove practice", "hospice", "lab");
         Office expelled = valley.office("practice");
         String later = ward.observe(withoutHistory);
+        // Who has applied the next epoch has applied all that came before it.
+        valley.amend("ward", "--policy medical=any(role:medical)", "hospice", "lab");
         valley.awaitVersion("practice");
-        assertThat(expelled.get(withoutHistory.path()).body()).doesNotContain(later, untold);
+        assertThat(expelled.get(withoutHistory.path()).body())
+                .contains(withoutHistory.patient())
+                .doesNotContain(later, untold);
         assertThat(expelled.submit("/v1/cards", FhirSamples.patient("late")).status())
                 .isEqualTo(403);
         grounds.giveRights(valley);
         assertThat(valley.succeed("consortium status --dir @hospice").text())
-                .contains("All lanes are at version 12", "sealed by 2 of (hospice, lab, ward)", "No amendment waits");
+                .contains("All lanes are at version 13", "sealed by 2 of (hospice, lab, ward)", "No amendment waits");
         assertThat(valley.run("status --dir @ward").text())
                 .contains("hospice", "last heard")
                 .doesNotContain("practice");
