@@ -155,12 +155,25 @@ public final class Verify {
                         .add(shown));
         for (String card : pack.cards) {
             List<CardChange> changes = ofCards.getOrDefault(card, List.of());
+            markErased(changes);
             long opened = changes.stream().filter(shown -> shown.content).count();
             report.lines.add(
                     "evidence on card %s: %,d of %,d changes with content".formatted(card, opened, changes.size()));
             changes.forEach(shown -> report.lines.add(shown.line()));
         }
         return report;
+    }
+
+    /** Only what requires the latest erasure of its section survives that, and nothing survives that of its card. */
+    static void markErased(List<CardChange> changes) {
+        Map<String, Change> latest = new HashMap<>();
+        changes.forEach(shown -> shown.change.erases().forEach(section -> latest.put(section, shown.change)));
+        for (CardChange shown : changes) {
+            Change erasure = latest.get(shown.change.section());
+            if (erasure != null && shown.change.erases().isEmpty() && (erasure.erasesCard() || !shown.change.needs(erasure.id))) {
+                shown.erasedBy = erasure.id;
+            }
+        }
     }
 
     /** Lane 0 is the first: it says which amendments hold. Returns the valid changes of the cards in the pack. */
@@ -200,6 +213,9 @@ public final class Verify {
         /** Whether the pack has its content, and the content matches the hash that the author signed. */
         boolean content;
 
+        /** The change that erased its content, or null. */
+        String erasedBy;
+
         CardChange(Change change) {
             this.change = change;
         }
@@ -214,7 +230,9 @@ public final class Verify {
                     + answers("; refused by ", refusals)
                     + answers("; refused too late by ", late)
                     + (time == null ? "; no block time" : "; block time " + time)
-                    + (content ? "; with content" : "; without content");
+                    + (content ? "; with content" : "; without content")
+                    + (erasedBy == null ? "" : "; erased by " + erasedBy)
+                    + (change.erases().isEmpty() ? "" : "; erases the " + (change.erasesCard() ? "card" : "section"));
         }
 
         private static String answers(String title, List<Answer> answers) {
@@ -534,8 +552,12 @@ public final class Verify {
         final Quorum seal;
 
         Document(Object given) {
-            tree = fields(given, "v", "version", "previous", "lanes", "organizations", "sections", "seal", "ledger");
-            require(Long.valueOf(1).equals(tree.get("v")), "a document with v = 1");
+            tree = object(given);
+            Map<String, Object> rest = new HashMap<>(tree);
+            rest.remove("partners");
+            fields(rest, "v", "version", "previous", "lanes", "organizations", "sections", "seal", "ledger");
+            long format = tree.containsKey("partners") ? 2 : 1;
+            require(Long.valueOf(format).equals(tree.get("v")), "a document with v = " + format);
             version = version(tree.get("version"));
             require(
                     (tree.get("previous") == null) == version.get(1).equals(1L),
@@ -547,6 +569,9 @@ public final class Verify {
             lanes = number(tree.get("lanes"));
             require(lanes >= 1 && lanes <= 256, "1 to 256 lanes");
             readMembers(list(tree.get("organizations")));
+            if (format == 2) {
+                requirePartners(object(tree.get("partners")));
+            }
             object(tree.get("sections")).forEach((section, terms) -> sections.put(section, Terms.of(terms)));
             require(SECTIONS.containsAll(sections.keySet()), "a known section");
             Policy sealPolicy = Policy.of(string(tree.get("seal")));
@@ -567,6 +592,14 @@ public final class Verify {
                 keys.addAll(member.keys());
             }
             require(keys.size() == 4 * members.size(), "that no key is used twice");
+        }
+
+        private void requirePartners(Map<String, Object> partners) {
+            require(!partners.isEmpty() && members.keySet().containsAll(partners.keySet()), "partners of members");
+            partners.forEach((member, listed) -> {
+                Set<String> others = names(listed, "an organization");
+                require(!others.isEmpty() && !others.contains(member) && members.keySet().containsAll(others), "other members as partners");
+            });
         }
 
         /** Every policy must need at least one approval of an organization that reads the section. */
@@ -668,7 +701,7 @@ public final class Verify {
             Set<String> contacts,
             List<?> signatures,
             byte[] signed) {
-        static final Set<String> KNOWN_FORMS = Set.of("handover", "numbers");
+        static final Set<String> KNOWN_FORMS = Set.of("consent", "erasure", "groups", "handover", "numbers");
 
         static Amendment of(Object tree) {
             Map<String, Object> fields =
@@ -736,7 +769,7 @@ public final class Verify {
         }
 
         private boolean keeps(Document old, String field) {
-            return document.tree.get(field).equals(old.tree.get(field));
+            return Objects.equals(document.tree.get(field), old.tree.get(field));
         }
 
         /** The first amendment may only remove members, and then adapt the terms. */
@@ -747,7 +780,7 @@ public final class Verify {
                     "the same members, or fewer");
             require(Objects.equals(ledger, before.ledger), "the same validators");
             require(
-                    document.members.size() < old.members.size() || (keeps(old, "sections") && keeps(old, "seal")),
+                    document.members.size() < old.members.size() || (keeps(old, "sections") && keeps(old, "seal") && keeps(old, "partners")),
                     "the same terms");
         }
 
@@ -1112,8 +1145,9 @@ public final class Verify {
         private String judgeBatch(Transaction tx, Batch batch) {
             String fault = batchFault(batch);
             if (fault == null) {
-                for (int i = 0; i < batch.changes.size(); i++) {
-                    judgeChange(tx, batch.changes.get(i), batch.numbers.isEmpty() ? null : batch.numbers.get(i));
+                int first = 0;
+                while (first < batch.changes.size()) {
+                    first += judgeFrom(tx, batch, first);
                 }
                 batch.late.stream()
                         .filter(refusal -> shown.containsKey(refusal.change))
@@ -1145,27 +1179,53 @@ public final class Verify {
             return numbered == batch.numbers.isEmpty() ? "numbers" : null;
         }
 
-        /** An invalid change has no effect on the state. {@code given} is its number, or null in a batch without. */
-        private void judgeChange(Transaction tx, Change change, Object given) {
-            List<Object> due = next.getOrDefault(change.card(), Arrays.asList(1L, null));
-            String fault = change.fault(this);
-            fault = fault == null && given != null && !given.equals(due) ? "numbers" : fault;
-            if (fault != null) {
-                flaw(seq + 1, tx.id, " change " + change.id, fault);
-                return;
+        /** Judges a change, or the group that begins with it, and returns how many these are. */
+        private int judgeFrom(Transaction tx, Batch batch, int first) {
+            List<Change> run = batch.changes.subList(first, first + Math.max(1, batch.run(first)));
+            List<Runnable> undo = new ArrayList<>();
+            for (int place = 0; place < run.size(); place++) {
+                Change change = run.get(place);
+                String fault = batch.run(first) == 0 ? "group" : change.fault(this);
+                if (fault == null && !batch.numbers.isEmpty() && !batch.numbers.get(first + place).equals(due(change))) {
+                    fault = "numbers";
+                }
+                if (fault != null) {
+                    undo.forEach(Runnable::run);
+                    for (Change each : run) {
+                        flaw(seq + 1, tx.id, " change " + each.id, each.id.equals(change.id) ? fault : "group");
+                    }
+                    return run.size();
+                }
+                apply(change, undo);
             }
-            committed.put(change.id, change.header);
-            next.put(change.card(), List.of(number(due.get(0)) + 1, change.id));
-            if (cards.contains(change.card())) {
-                latest.add(new CardChange(change));
-                shown.put(change.id, latest.get(latest.size() - 1));
+            for (Change change : run) {
+                if (cards.contains(change.card())) {
+                    latest.add(new CardChange(change));
+                    shown.put(change.id, latest.get(latest.size() - 1));
+                }
             }
-            change.touches.forEach((key, base) -> current.put(change.card() + key, change.id));
+            return run.size();
+        }
+
+        private List<Object> due(Change change) {
+            return next.getOrDefault(change.card(), Arrays.asList(1L, null));
+        }
+
+        private void apply(Change change, List<Runnable> undo) {
+            put(committed, change.id, change.header, undo);
+            put(next, change.card(), List.of(number(due(change).get(0)) + 1, change.id), undo);
+            change.touches.forEach((key, base) -> put(current, change.card() + key, change.id, undo));
             if (change.opensCard()) {
-                parties.put(change.card(), change.parties());
+                put(parties, change.card(), change.parties(), undo);
             } else if (change.handsOver()) {
-                parties.put(change.card(), canonicalJson(object(change.header.get("handover")).get("parties")));
+                put(parties, change.card(), canonicalJson(object(change.header.get("handover")).get("parties")), undo);
             }
+        }
+
+        /** Notes how to take it back, before all that was noted earlier. */
+        private static <V> void put(Map<String, V> map, String key, V value, List<Runnable> undo) {
+            V before = map.put(key, value);
+            undo.add(0, () -> map.compute(key, (same, now) -> before));
         }
     }
 
@@ -1211,7 +1271,21 @@ public final class Verify {
         }
 
         boolean hasLaterForm() {
-            return !numbers.isEmpty() || changes.stream().anyMatch(Change::handsOver);
+            return !numbers.isEmpty() || changes.stream().anyMatch(change -> number(change.header.get("v")) > 1);
+        }
+
+        /** How many changes stand or fall together from this one on; 0 if it has a group that is not there. */
+        int run(int first) {
+            Change head = changes.get(first);
+            List<?> group = head.group();
+            for (int place = 0; place < group.size(); place++) {
+                Change change = first + place < changes.size() ? changes.get(first + place) : null;
+                if (change == null || !change.group().equals(group) || !change.card().equals(head.card()) || !change.author().equals(head.author())
+                        || !group.get(place).equals(change.header.get("commitment"))) {
+                    return 0;
+                }
+            }
+            return Math.max(1, group.size());
         }
 
         boolean isWithinLimits() {
@@ -1582,11 +1656,14 @@ public final class Verify {
             byte[] signature,
             Map<String, String> touches,
             List<Answer> answers) {
+        /** The fields that only a header of version 2 has. */
+        private static final Set<String> LATER = Set.of("handover", "readers", "group", "erasure");
+
         static Change of(Object tree) {
             Map<String, Object> fields = fields(tree, "header", "signature", "approvals", "refusals");
             Map<String, Object> header = object(fields.get("header"));
             Map<String, Object> rest = new HashMap<>(header);
-            rest.remove("handover");
+            rest.keySet().removeAll(LATER);
             fields(
                     rest,
                     "v",
@@ -1610,13 +1687,32 @@ public final class Verify {
             return new Change(id, header, base64(fields.get("signature"), 64), touches, answers);
         }
 
-        private static Map<String, String> readHeader(Map<String, Object> header) {
-            require(number(header.get("v")) == (header.containsKey("handover") ? 2 : 1), "the version of its fields");
+        private static void readLaterFields(Map<String, Object> header) {
+            long later = LATER.stream().filter(header::containsKey).count();
+            require(number(header.get("v")) == (later > 0 ? 2 : 1), "the version of its fields");
             if (header.containsKey("handover")) {
                 Map<String, Object> handover = fields(header.get("handover"), "parties", "history");
                 require(!names(handover.get("parties"), "an organization").isEmpty(), "a party");
                 require(handover.get("history") instanceof Boolean, "true or false");
             }
+            if (header.containsKey("readers")) {
+                require(!names(header.get("readers"), "an organization").isEmpty(), "a reader");
+            }
+            if (header.containsKey("group")) {
+                List<?> group = list(header.get("group"));
+                group.forEach(each -> hex(each, 32));
+                require(group.size() >= 2 && group.size() <= 8 && new HashSet<>(group).size() == group.size() && group.contains(header.get("commitment")),
+                        "a group of 2 to 8 changes, this one among them");
+            }
+            if (header.containsKey("erasure")) {
+                Map<String, Object> erasure = fields(header.get("erasure"), "card", "others");
+                names(erasure.get("others"), "an organization");
+                require(later == 1 && erasure.get("card") instanceof Boolean, "an erasure that does nothing else");
+            }
+        }
+
+        private static Map<String, String> readHeader(Map<String, Object> header) {
+            readLaterFields(header);
             version(header.get("consortium"));
             String card = string(header.get("card"));
             require(card.matches("[0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12}"), "a card");
@@ -1679,6 +1775,27 @@ public final class Verify {
             return header.containsKey("handover");
         }
 
+        List<?> group() {
+            return list(header.getOrDefault("group", List.of()));
+        }
+
+        boolean erasesCard() {
+            return header.containsKey("erasure") && (Boolean) object(header.get("erasure")).get("card");
+        }
+
+        Set<String> erases() {
+            return erasesCard() ? Document.SECTIONS : header.containsKey("erasure") ? Set.of(section()) : Set.of();
+        }
+
+        /** Whether it is an erasure that names a holder who is no party. */
+        private boolean namesOther(String organization) {
+            return header.containsKey("erasure") && list(object(header.get("erasure")).get("others")).contains(organization);
+        }
+
+        boolean needs(String change) {
+            return list(header.get("requires")).contains(change) || touches.containsValue(change);
+        }
+
         boolean opensCard() {
             return touchesNew(touchKey(card(), "card"));
         }
@@ -1717,7 +1834,16 @@ public final class Verify {
             boolean mayHandOver = lane.epoch.forms().contains("handover")
                     && section().equals("identity")
                     && touches.get(touchKey(card(), "card")) != null;
-            return !handsOver() || mayHandOver ? null : "parties";
+            if (handsOver() && !mayHandOver) {
+                return "parties";
+            }
+            return hasAgreedForm(lane.epoch.forms()) ? null : "form";
+        }
+
+        private boolean hasAgreedForm(List<?> forms) {
+            return (!header.containsKey("readers") || forms.contains("consent"))
+                    && (group().isEmpty() || forms.contains("groups"))
+                    && (erases().isEmpty() || (forms.contains("erasure") && erasesCard() == section().equals("identity")));
         }
 
         private String continuityFault(Lane lane) {
@@ -1765,12 +1891,19 @@ public final class Verify {
         private boolean counts(Answer answer, Epoch epoch) {
             String basis = epoch.document.reads(answer.organization, section()) ? "content" : "header";
             return (answer.basis == null || answer.basis.equals(basis))
-                    && includes(answer.organization, epoch)
+                    && (includes(answer.organization, epoch) || namesOther(answer.organization))
                     && !answer.organization.equals(author())
                     && answer.verifies(epoch, header.get("consortium"));
         }
 
         private boolean endorsed(Epoch epoch, Set<String> approving) {
+            if (!erases().isEmpty()) {
+                List<String> holders = epoch.document.members.keySet().stream()
+                        .filter(id -> !id.equals(author()))
+                        .filter(id -> namesOther(id) || (includes(id, epoch) && (erasesCard() || epoch.document.reads(id, section()))))
+                        .toList();
+                return !holders.isEmpty() && approving.containsAll(holders);
+            }
             List<Member> parties = epoch.document.members.values().stream()
                     .filter(each -> includes(each.id, epoch))
                     .toList();
@@ -1974,10 +2107,15 @@ public final class Verify {
             return details;
         }
 
-        /** The condition of the first transaction: the signatures of all members. */
+        /** The condition of the first transaction: the signatures of all members, or of those who seal. */
         Map<String, Object> founders() {
             List<Map<String, Object>> keys = new ArrayList<>();
-            document.members.values().forEach(member -> keys.add(Conditions.key(member.seal)));
+            List<String> sealing = Conditions.keys(details);
+            for (Member member : document.members.values()) {
+                if (document.members.size() <= 64 || sealing.contains(Base58.encode(base64(member.seal, 32)))) {
+                    keys.add(Conditions.key(member.seal));
+                }
+            }
             return Conditions.threshold(keys.size(), keys);
         }
 
@@ -2783,6 +2921,8 @@ public final class Verify {
             Map.entry("section-keys", "no change has created the keys of the section"),
             Map.entry("amendment", "the amendment does not follow the document in force, or too few signed it"),
             Map.entry("numbers", "the changes do not have the next numbers of their cards"),
+            Map.entry("form", "the change has a form that the consortium has not switched on, or that does not fit its section"),
+            Map.entry("group", "the changes of its group do not all stand, side by side and in their order"),
             Map.entry("epoch-early", "the lane enters a version that lane 0 has not entered"),
             Map.entry("unknown-form", "the transaction has a form that only a later version of this program reads"),
             Map.entry("proof-missing", "there is no proof that the ledger's nodes committed the transaction"),

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Sealing's pure function, and the same one by which everybody applies what the ledger holds: does this batch continue
@@ -53,26 +54,50 @@ public final class BatchCheck {
 
     /**
      * Judges each change in order and applies those that stand to {@code state}; one that fails moves nothing, and
-     * takes
-     * along what needs it.
+     * takes along its group and what needs it.
      */
     public List<ChangeVerdict> judge(Batch batch, LaneOverlay state) {
         List<ChangeVerdict> verdicts = new ArrayList<>(batch.changes().size());
-        for (EndorsedChange change : batch.changes()) {
-            Optional<BatchCondition> violation = violation(change, state);
-            if (violation.isEmpty()
-                    && !batch.numbers().isEmpty()
-                    && !batch.numbers()
-                            .get(verdicts.size())
-                            .equals(state.next(change.header().card()))) {
-                violation = Optional.of(BatchCondition.NUMBERS);
+        while (verdicts.size() < batch.changes().size()) {
+            int first = verdicts.size();
+            int count = Math.max(1, batch.changes().get(first).header().group().size());
+            if (count == 1 || isGroup(batch.changes(), first, count)) {
+                verdicts.addAll(judgeTogether(batch, first, count, state));
+            } else {
+                verdicts.add(new ChangeVerdict(batch.changes().get(first), Optional.of(BatchCondition.GROUP)));
             }
-            if (violation.isEmpty()) {
-                state.apply(change.proposal());
-            }
-            verdicts.add(new ChangeVerdict(change, violation));
         }
         return verdicts;
+    }
+
+    private static boolean isGroup(List<EndorsedChange> changes, int first, int count) {
+        return first + count <= changes.size()
+                && IntStream.range(0, count).allMatch(place -> {
+                    Header header = changes.get(first + place).header();
+                    return header.standsWith(changes.get(first).header()) && header.placeInGroup() == place;
+                });
+    }
+
+    private List<ChangeVerdict> judgeTogether(Batch batch, int first, int count, LaneOverlay state) {
+        List<EndorsedChange> changes = batch.changes().subList(first, first + count);
+        LaneOverlay tried = count == 1 ? state : new LaneOverlay(state);
+        for (int place = 0; place < count; place++) {
+            Optional<BatchCondition> violation = violation(batch, first + place, tried);
+            if (violation.isPresent()) {
+                EndorsedChange failed = changes.get(place);
+                return changes.stream()
+                        .map(each -> new ChangeVerdict(
+                                each, each.equals(failed) ? violation : Optional.of(BatchCondition.GROUP)))
+                        .toList();
+            }
+            tried.apply(changes.get(place).proposal());
+        }
+        if (count > 1) {
+            changes.forEach(change -> state.apply(change.proposal()));
+        }
+        return changes.stream()
+                .map(change -> new ChangeVerdict(change, Optional.empty()))
+                .toList();
     }
 
     /** What is wrong with the batch's place, apart from its changes. */
@@ -102,10 +127,17 @@ public final class BatchCheck {
         return fits && changes <= Batch.MAX_CHANGES && CanonicalJson.bytes(batch.tree()).length <= Batch.MAX_BYTES;
     }
 
-    private Optional<BatchCondition> violation(EndorsedChange change, LaneState state) {
+    private Optional<BatchCondition> violation(Batch batch, int place, LaneState state) {
+        EndorsedChange change = batch.changes().get(place);
         return membershipViolation(change.header(), state)
                 .or(() -> continuityViolation(change, state))
-                .or(() -> signatureViolation(change));
+                .or(() -> signatureViolation(change))
+                .or(() -> batch.numbers().isEmpty()
+                                || batch.numbers()
+                                        .get(place)
+                                        .equals(state.next(change.header().card()))
+                        ? Optional.empty()
+                        : Optional.of(BatchCondition.NUMBERS));
     }
 
     /** What is wrong with a change by its header and the document alone, on a lane. */
@@ -122,9 +154,19 @@ public final class BatchCheck {
         if (!document.writes(header.author(), header.section()) || !epoch.names(header.parties(), header.author())) {
             return Optional.of(BatchCondition.AUTHOR);
         }
-        return header.handover().isEmpty() || mayHandOver(header)
-                ? Optional.empty()
-                : Optional.of(BatchCondition.PARTIES);
+        if (header.handover().isPresent() && !mayHandOver(header)) {
+            return Optional.of(BatchCondition.PARTIES);
+        }
+        return hasAgreedForm(header) ? Optional.empty() : Optional.of(BatchCondition.FORM);
+    }
+
+    /** Whether the consortium has switched on readers, groups and erasures, as far as a change has them. */
+    public boolean hasAgreedForm(Header header) {
+        return (header.readers().isEmpty() || epoch.allows(Form.CONSENT))
+                && (header.group().isEmpty() || epoch.allows(Form.GROUPS))
+                && header.erasure().stream()
+                        .allMatch(erasure -> epoch.allows(Form.ERASURE)
+                                && erasure.wholeCard() == (header.section() == Section.IDENTITY));
     }
 
     /** Whether a change has the form of a handover: it builds on what gave the card its parties, so two collide. */
@@ -191,7 +233,7 @@ public final class BatchCheck {
     }
 
     /**
-     * Whether an answer to this header counts: from a party that is not the author, with the basis that this party must
+     * Whether an answer to this header counts: from somebody who may answer, with the basis that this party must
      * have (a reader's is {@code content}, another's {@code header}), and its signature verifies.
      */
     public boolean valid(Answer answer, Header header) {
@@ -199,10 +241,7 @@ public final class BatchCheck {
         boolean reader = document.reads(organization, header.section());
         boolean basisFits =
                 answer.fold(approval -> approval.basis() == (reader ? Basis.CONTENT : Basis.HEADER), refusal -> true);
-        return basisFits
-                && epoch.names(header.parties(), organization)
-                && !organization.equals(header.author())
-                && signed(answer, header.consortium());
+        return basisFits && epoch.mayAnswer(header, organization) && signed(answer, header.consortium());
     }
 
     /** Whether this is its author's word that it takes the change back. */

@@ -22,7 +22,9 @@ public enum BatchCondition {
     CARD("the card has not been opened"),
     SECTION_KEYS("no change has created the keys of the section"),
     AMENDMENT("the amendment does not follow the document in force, or too few signed it"),
-    NUMBERS("the changes do not have the next numbers of their cards");
+    NUMBERS("the changes do not have the next numbers of their cards"),
+    FORM("the change has a form that the consortium has not switched on, or that does not fit its section"),
+    GROUP("the changes of its group do not all stand, side by side and in their order");
 
     private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
     private final String sentence;

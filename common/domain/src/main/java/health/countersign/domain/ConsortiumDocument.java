@@ -1,6 +1,7 @@
 package health.countersign.domain;
 
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
  * @param lanes how many lanes there are, 1 to 256, never changed
  * @param sealPolicy who must seal a batch, over organizations
  * @param ledger name of the ledger's chain
+ * @param partners with whom each member opens its cards, ascending; if nobody has any, with all members
  */
 public record ConsortiumDocument(
         ConsortiumVersion version,
@@ -28,7 +30,10 @@ public record ConsortiumDocument(
         List<Organization> organizations,
         Map<Section, SectionTerms> sections,
         EndorsementPolicy sealPolicy,
-        String ledger) {
+        String ledger,
+        Map<OrganizationId, List<OrganizationId>> partners) {
+
+    private static final String PARTNERS = "partners";
 
     public ConsortiumDocument {
         organizations = List.copyOf(organizations);
@@ -39,6 +44,19 @@ public record ConsortiumDocument(
         Trees.ascending(organizations.stream().map(Organization::id).toList(), "organizations");
         requireDistinctKeys(organizations);
         requireSatisfiable(organizations, sections, sealPolicy);
+        partners = amongMembers(organizations, partners);
+    }
+
+    /** A document by which every member is a party of every card that names no others. */
+    public ConsortiumDocument(
+            ConsortiumVersion version,
+            Optional<Digest> previous,
+            int lanes,
+            List<Organization> organizations,
+            Map<Section, SectionTerms> sections,
+            EndorsementPolicy sealPolicy,
+            String ledger) {
+        this(version, previous, lanes, organizations, sections, sealPolicy, ledger, Map.of());
     }
 
     public Optional<Organization> organization(OrganizationId id) {
@@ -108,6 +126,23 @@ public record ConsortiumDocument(
         return sealPolicy.resolve(roles(organizations, Parties.ALL), Optional.empty());
     }
 
+    private static Map<OrganizationId, List<OrganizationId>> amongMembers(
+            List<Organization> organizations, Map<OrganizationId, List<OrganizationId>> partners) {
+        Set<OrganizationId> members =
+                organizations.stream().map(Organization::id).collect(Collectors.toSet());
+        Map<OrganizationId, List<OrganizationId>> checked = new HashMap<>();
+        partners.forEach((member, others) -> {
+            if (!members.contains(member)
+                    || !members.containsAll(others)
+                    || others.isEmpty()
+                    || others.contains(member)) {
+                throw new IllegalArgumentException("%s and its partners must be different members".formatted(member));
+            }
+            checked.put(member, Trees.ascending(others, PARTNERS));
+        });
+        return Map.copyOf(checked);
+    }
+
     private static void requireDistinctKeys(List<Organization> organizations) {
         Set<PublicKey> keys = new HashSet<>();
         for (Organization organization : organizations) {
@@ -146,9 +181,9 @@ public record ConsortiumDocument(
     public Map<String, Object> tree() {
         Map<String, Object> terms = new LinkedHashMap<>();
         new TreeMap<>(sections).forEach((section, of) -> terms.put(section.wire(), of.tree()));
-        return Trees.object(
+        Map<String, Object> tree = Trees.object(
                 "v",
-                1L,
+                partners.isEmpty() ? 1L : 2L,
                 "version",
                 version.tree(),
                 "previous",
@@ -163,12 +198,18 @@ public record ConsortiumDocument(
                 sealPolicy.text(),
                 "ledger",
                 ledger);
+        if (!partners.isEmpty()) {
+            Map<String, Object> lists = new LinkedHashMap<>();
+            partners.forEach((member, others) -> lists.put(member.value(), Trees.list(others, OrganizationId::value)));
+            tree.put(PARTNERS, lists);
+        }
+        return tree;
     }
 
     /** Reads a document strictly. */
     public static ConsortiumDocument of(Object tree) {
         Fields fields = Fields.of(tree);
-        fields.constant("v", 1L);
+        fields.constant("v", fields.has(PARTNERS) ? 2L : 1L);
         ConsortiumDocument document = new ConsortiumDocument(
                 fields.object("version", ConsortiumVersion::of),
                 fields.optional("previous", Digest::new),
@@ -176,9 +217,24 @@ public record ConsortiumDocument(
                 fields.list("organizations", Organization::of),
                 fields.object("sections", ConsortiumDocument::sections),
                 fields.value("seal", PolicyText::parse),
-                fields.string("ledger"));
+                fields.string("ledger"),
+                fields.has(PARTNERS) ? fields.object(PARTNERS, ConsortiumDocument::partners) : Map.of());
         fields.end();
         return document;
+    }
+
+    private static Map<OrganizationId, List<OrganizationId>> partners(Object tree) {
+        Fields fields = Fields.of(tree);
+        Map<OrganizationId, List<OrganizationId>> partners = new HashMap<>();
+        for (Object member : ((Map<?, ?>) tree).keySet()) {
+            partners.put(
+                    new OrganizationId((String) member),
+                    fields.list((String) member, item -> new OrganizationId((String) item)));
+        }
+        if (partners.isEmpty()) {
+            throw new IllegalArgumentException("'partners' is empty");
+        }
+        return partners;
     }
 
     private static Map<Section, SectionTerms> sections(Object tree) {

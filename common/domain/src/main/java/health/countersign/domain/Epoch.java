@@ -12,6 +12,7 @@ public final class Epoch {
     private final Optional<LedgerChain> chain;
     private final List<Epoch> earlier;
     private final Optional<Amendment> amendment;
+    private final List<OrganizationId> members;
     private final Parties founders;
 
     private Epoch(
@@ -23,7 +24,8 @@ public final class Epoch {
         this.chain = chain;
         this.earlier = List.copyOf(earlier);
         this.amendment = amendment;
-        this.founders = earlier.isEmpty() ? Parties.of(ids(document)) : earlier.get(0).founders;
+        this.members = document.organizations().stream().map(Organization::id).toList();
+        this.founders = earlier.isEmpty() ? Parties.of(members) : earlier.get(0).founders;
     }
 
     /** The consortium as it was founded. */
@@ -89,7 +91,7 @@ public final class Epoch {
 
     /** Its members, ascending. */
     public List<OrganizationId> members() {
-        return ids(document);
+        return members;
     }
 
     /** An organization as it is, or as it was when it was last a member. */
@@ -126,6 +128,38 @@ public final class Epoch {
         return document.readers(section, named(parties));
     }
 
+    /** These parties, and who reads with them by consent. */
+    public Parties widened(Parties parties, List<OrganizationId> readers) {
+        return readers.isEmpty()
+                ? parties
+                : Parties.of(Stream.concat(named(parties).listed().orElseThrow().stream(), readers.stream())
+                        .distinct()
+                        .toList());
+    }
+
+    /** Whom a change is for: its card's parties, and its readers by consent. */
+    public Parties addressees(Header header) {
+        return widened(header.parties(), header.readers());
+    }
+
+    /** The members that hold what a change erases, its author among them; ascending. None for any other change. */
+    public List<OrganizationId> holders(Header header) {
+        return header.erasure().stream()
+                .flatMap(erasure -> members.stream()
+                        .filter(member -> erasure.others().contains(member)
+                                || (names(header.parties(), member)
+                                        && (erasure.wholeCard() || document.reads(member, header.section())))))
+                .toList();
+    }
+
+    /** Whether an organization's answer to a change counts. */
+    public boolean mayAnswer(Header header, OrganizationId organization) {
+        boolean holds = header.erasure()
+                .filter(erasure -> erasure.others().contains(organization))
+                .isPresent();
+        return !organization.equals(header.author()) && (holds || names(header.parties(), organization));
+    }
+
     /** To whom, and to which key of each, the keys of a section of a card of these parties are encrypted. */
     public Map<OrganizationId, PublicKey> audience(Section section, Parties parties) {
         return readers(section, parties).stream()
@@ -141,6 +175,35 @@ public final class Epoch {
      */
     public ResolvedPolicy resolve(Section section, Parties parties, OrganizationId author) {
         return document.resolve(section, named(parties), author);
+    }
+
+    /**
+     * Who must approve a change: whom its section's policy names, or all other holders of what it erases.
+     *
+     * @throws UnsatisfiablePolicyException if nobody can
+     */
+    public ResolvedPolicy resolve(Header header) {
+        if (header.erasure().isEmpty()) {
+            return resolve(header.section(), header.parties(), header.author());
+        }
+        List<ResolvedPolicy> others = holders(header).stream()
+                .filter(holder -> !holder.equals(header.author()))
+                .<ResolvedPolicy>map(ResolvedPolicy.One::new)
+                .toList();
+        if (others.isEmpty()) {
+            throw new UnsatisfiablePolicyException(header.section(), header.author());
+        }
+        return new ResolvedPolicy.Threshold(others.size(), others);
+    }
+
+    /** Whether anybody can approve a change. */
+    public boolean canApprove(Header header) {
+        try {
+            resolve(header);
+            return true;
+        } catch (UnsatisfiablePolicyException nobodyCan) {
+            return false;
+        }
     }
 
     /** Whether the parties of a card can approve what this author writes into a section. */
@@ -170,10 +233,10 @@ public final class Epoch {
                 .filter(made -> !approvalKey(header.author()).equals(made.approvalKey(header.author()))
                         || !document.writes(header.author(), header.section())
                         || !policy(header.section()).equals(made.policy(header.section()))
-                        || !canApprove(header.section(), header.parties(), header.author())
+                        || !canApprove(header)
                         || (header.bringsKeys()
-                                && !audience(header.section(), header.parties())
-                                        .equals(made.audience(header.section(), header.parties())))
+                                && !audience(header.section(), addressees(header))
+                                        .equals(made.audience(header.section(), addressees(header))))
                         || members(header.parties()).stream()
                                 .anyMatch(party -> document.reads(party, header.section())
                                         != made.document.reads(party, header.section())))
@@ -187,9 +250,5 @@ public final class Epoch {
 
     private Optional<EndorsementPolicy> policy(Section section) {
         return document.terms(section).map(SectionTerms::policy);
-    }
-
-    private static List<OrganizationId> ids(ConsortiumDocument document) {
-        return document.organizations().stream().map(Organization::id).toList();
     }
 }

@@ -126,4 +126,7 @@ public sealed interface Event {
 
     /** A member has seen an epoch on the ledger. */
     record EpochEntered(EpochWitness witness) implements Event {}
+
+    /** A holder has erased what a change erases. */
+    record ErasureConfirmed(ErasureReceipt receipt) implements Event {}
 }

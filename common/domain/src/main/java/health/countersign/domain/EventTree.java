@@ -13,6 +13,7 @@ import health.countersign.domain.Event.ChangeCommitted;
 import health.countersign.domain.Event.ContentGiven;
 import health.countersign.domain.Event.EpochAsked;
 import health.countersign.domain.Event.EpochEntered;
+import health.countersign.domain.Event.ErasureConfirmed;
 import health.countersign.domain.Event.KeysAsked;
 import health.countersign.domain.Event.KeysGiven;
 import health.countersign.domain.Event.ProposalEndorsed;
@@ -201,7 +202,12 @@ public final class EventTree {
                     "epoch-entered",
                     EpochEntered.class,
                     event -> event.witness().fields(),
-                    fields -> new EpochEntered(EpochWitness.of(fields))));
+                    fields -> new EpochEntered(EpochWitness.of(fields))),
+            new Form<>(
+                    "erasure-confirmed",
+                    ErasureConfirmed.class,
+                    event -> event.receipt().fields(),
+                    fields -> new ErasureConfirmed(ErasureReceipt.of(fields))));
 
     private EventTree() {}
 

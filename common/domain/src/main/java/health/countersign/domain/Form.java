@@ -6,6 +6,12 @@ import java.util.stream.Stream;
 
 /** What the first version of the format does not have. It may be written once an {@link Amendment} names it. */
 public enum Form {
+    /** Changes that name {@link Additions#readers}. */
+    CONSENT,
+    /** Changes that are an {@link Erasure}. */
+    ERASURE,
+    /** Changes that stand only together: {@link Additions#group}. */
+    GROUPS,
     /** Changes that give a card other parties: {@link Handover}. */
     HANDOVER,
     /** Batches give each change its {@link CardNumber}; then they must. */

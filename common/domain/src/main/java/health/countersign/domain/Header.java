@@ -2,6 +2,7 @@ package health.countersign.domain;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ import java.util.Set;
  * @param policy the text of the section's endorsement policy in force
  * @param deadline until when answers count, by the broker's append time; milliseconds are kept
  * @param nonce 128 random bits, so that the same content proposed twice is two changes
- * @param handover the parties that the card has after the change, if it gives it others
+ * @param additions what the first version of the format cannot say
  */
 public record Header(
         ConsortiumVersion consortium,
@@ -35,8 +36,7 @@ public record Header(
         String policy,
         Instant deadline,
         Nonce nonce,
-        Optional<Handover> handover) {
-    private static final String HANDOVER = "handover";
+        Additions additions) {
 
     /** More would not fit a batch together with its answers. */
     public static final int MAX_TOUCHES = 256;
@@ -51,10 +51,13 @@ public record Header(
             throw new IllegalArgumentException("a change touches and requires 1 to " + MAX_TOUCHES + " things");
         }
         Trees.ascending(touches.stream().map(Touch::key).toList(), "touches");
+        if (!additions.group().isEmpty() && !additions.group().contains(commitment)) {
+            throw new IllegalArgumentException("a change is one of its group");
+        }
         deadline = Instant.ofEpochMilli(deadline.toEpochMilli());
     }
 
-    /** The header of a change that leaves the parties as they are. */
+    /** A header of version 1. */
     public Header(
             ConsortiumVersion consortium,
             CardId card,
@@ -81,7 +84,7 @@ public record Header(
                 policy,
                 deadline,
                 nonce,
-                Optional.empty());
+                Additions.NONE);
     }
 
     /** The same with another content. */
@@ -99,7 +102,43 @@ public record Header(
                 policy,
                 deadline,
                 nonce,
-                handover);
+                additions);
+    }
+
+    public Optional<Handover> handover() {
+        return additions.handover();
+    }
+
+    public List<OrganizationId> readers() {
+        return additions.readers();
+    }
+
+    public List<Digest> group() {
+        return additions.group();
+    }
+
+    public Optional<Erasure> erasure() {
+        return additions.erasure();
+    }
+
+    /** Whether both are of one group. */
+    public boolean standsWith(Header other) {
+        return !group().isEmpty()
+                && group().equals(other.group())
+                && card.equals(other.card)
+                && author.equals(other.author);
+    }
+
+    /** Its place in its group, from 0; -1 if it is in none. */
+    public int placeInGroup() {
+        return group().indexOf(commitment);
+    }
+
+    /** The sections that this change erases. */
+    public Set<Section> erases() {
+        return erasure()
+                .map(what -> what.wholeCard() ? EnumSet.allOf(Section.class) : EnumSet.of(section))
+                .orElseGet(() -> EnumSet.noneOf(Section.class));
     }
 
     /** Changes that must be committed for this one to be: the named requirements and every base. */
@@ -132,7 +171,7 @@ public record Header(
 
     /** The parties that this change gives its card: it opens it, or hands it over. */
     public Optional<Parties> newParties() {
-        return opensCard() ? Optional.of(parties) : handover.map(next -> Parties.of(next.parties()));
+        return opensCard() ? Optional.of(parties) : handover().map(next -> Parties.of(next.parties()));
     }
 
     private boolean touchesNew(TouchKey key) {
@@ -150,7 +189,7 @@ public record Header(
     /** The header without {@code commitment} and {@code content}: what the ciphertext is bound to. */
     public Map<String, Object> boundTree() {
         Map<String, Object> tree = Trees.object(
-                "v", handover.isPresent() ? 2L : 1L,
+                "v", additions.isEmpty() ? 1L : 2L,
                 "consortium", consortium.tree(),
                 "card", card.value(),
                 "section", section.wire(),
@@ -161,17 +200,17 @@ public record Header(
                 "policy", policy,
                 "deadline", deadline.toEpochMilli(),
                 "nonce", nonce.hex());
-        handover.ifPresent(next -> tree.put(HANDOVER, next.tree()));
+        additions.addTo(tree);
         return tree;
     }
 
     /** Reads a header strictly. */
     public static Header of(Object tree) {
         Fields fields = Fields.of(tree);
-        boolean handsOver = fields.has(HANDOVER);
-        fields.constant("v", handsOver ? 2L : 1L);
         Header header;
         try {
+            Additions additions = Additions.in(fields);
+            fields.constant("v", additions.isEmpty() ? 1L : 2L);
             header = new Header(
                     fields.object("consortium", ConsortiumVersion::of),
                     fields.value("card", CardId::new),
@@ -185,7 +224,7 @@ public record Header(
                     fields.string("policy"),
                     Instant.ofEpochMilli(fields.integer("deadline")),
                     fields.value("nonce", Nonce::new),
-                    handsOver ? Optional.of(fields.object(HANDOVER, Handover::of)) : Optional.empty());
+                    additions);
         } catch (IllegalArgumentException e) {
             throw new MalformedException("", e.getMessage());
         }

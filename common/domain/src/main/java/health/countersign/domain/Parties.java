@@ -1,5 +1,6 @@
 package health.countersign.domain;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +19,8 @@ public record Parties(Optional<List<OrganizationId>> listed) {
 
     /** Whether a founder is one of them. Of others only {@link Epoch#names} can tell. */
     public boolean include(OrganizationId organization) {
-        return listed.map(list -> list.contains(organization)).orElse(true);
+        return listed.map(list -> Collections.binarySearch(list, organization) >= 0)
+                .orElse(true);
     }
 
     Object tree() {

@@ -34,13 +34,10 @@ public final class PoliciesInForce {
      */
     public ResolvedPolicy resolve(Header header) {
         return header.parties().equals(Parties.ALL)
+                        && header.erasure().isEmpty()
                         && epoch.document().organization(header.author()).isPresent()
                 ? ofAllMembers.computeIfAbsent(
-                        new Authorship(header.section(), header.author()), usual -> resolveAnew(header))
-                : resolveAnew(header);
-    }
-
-    private ResolvedPolicy resolveAnew(Header header) {
-        return epoch.resolve(header.section(), header.parties(), header.author());
+                        new Authorship(header.section(), header.author()), usual -> epoch.resolve(header))
+                : epoch.resolve(header);
     }
 }

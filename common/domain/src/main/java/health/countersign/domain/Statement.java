@@ -20,6 +20,7 @@ public enum Statement {
     MEMBER,
     AMENDMENT,
     EPOCH,
+    ERASURE,
     TOUCH,
     COMMITMENT;
 

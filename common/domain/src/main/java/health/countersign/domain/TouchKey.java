@@ -21,7 +21,7 @@ public record TouchKey(String hex) implements Comparable<TouchKey> {
         return first16(Sha256.hmac(indexKey, name.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** The public key of {@link #CARD} or {@link #keys}: the same for everybody, so that two starts collide. */
+    /** The public key of {@link #CARD}, {@link #keys} or {@link #erasure}: the same for everybody. */
     public static TouchKey structural(CardId card, String name) {
         return first16(Sha256.of(Statement.TOUCH.bytes(List.of(card.value(), name))));
     }
@@ -29,6 +29,11 @@ public record TouchKey(String hex) implements Comparable<TouchKey> {
     /** The name of the fact that a section has its keys. */
     public static String keys(Section section) {
         return "keys|" + section.wire();
+    }
+
+    /** The name of the fact that a section was erased; for a whole card, its identity. */
+    public static String erasure(Section section) {
+        return "erasure|" + section.wire();
     }
 
     private static TouchKey first16(byte[] digest) {

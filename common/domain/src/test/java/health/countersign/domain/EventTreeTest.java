@@ -57,7 +57,8 @@ class EventTreeTest {
             new Event.ContentGiven(CHANGE.id(), Bytes.of(new byte[] {1, 2})),
             new Event.AmendmentSigned(AMENDMENT),
             new Event.EpochAsked(AMENDMENT),
-            new Event.EpochEntered(new EpochWitness(3, AMENDMENT.fingerprint(), Words.CLINIC, SIGNATURE)));
+            new Event.EpochEntered(new EpochWitness(3, AMENDMENT.fingerprint(), Words.CLINIC, SIGNATURE)),
+            new Event.ErasureConfirmed(new ErasureReceipt(new ChangeId("77".repeat(32)), Words.CLINIC, SIGNATURE)));
 
     private static Wrap wrap(Wrap.Purpose purpose) {
         Header header = CHANGE.header();

@@ -62,8 +62,9 @@ public final class AmendmentForm {
     /** It shows that everybody reads epochs, and can only remove those who never will. */
     private Optional<String> first() {
         boolean removes = next.organizations().size() < old.organizations().size();
-        boolean sameTerms =
-                next.sections().equals(old.sections()) && next.sealPolicy().equals(old.sealPolicy());
+        boolean sameTerms = next.sections().equals(old.sections())
+                && next.sealPolicy().equals(old.sealPolicy())
+                && next.partners().equals(old.partners());
         boolean nothingElse = old.organizations().containsAll(next.organizations())
                 && amendment.chain().equals(before.chain())
                 && amendment.contacts().isEmpty()

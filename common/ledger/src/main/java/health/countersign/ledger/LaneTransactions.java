@@ -16,7 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The transactions of a consortium's lanes. Every draft follows from document, lane and batch alone, so whoever is
@@ -27,6 +29,7 @@ public final class LaneTransactions {
 
     private final ConsortiumDocument document;
     private final Lock lock;
+    private final Set<OrganizationId> sealers;
 
     /**
      * The transactions under this document.
@@ -36,10 +39,16 @@ public final class LaneTransactions {
     public LaneTransactions(ConsortiumDocument document) {
         this.document = document;
         this.lock = Lock.of(document);
+        this.sealers = document.resolvedSealPolicy().organizations();
     }
 
     public Lock lock() {
         return lock;
+    }
+
+    /** Whether the seal of an organization can count. */
+    public boolean isSealedBy(OrganizationId organization) {
+        return sealers.contains(organization);
     }
 
     /** What the founders sign, each with its seal key, to begin a lane: the message is {@code message(0)}. */
@@ -67,15 +76,21 @@ public final class LaneTransactions {
      * @param signatures of every founder with its seal key over the genesis' message
      */
     public Transaction found(int lane, Map<OrganizationId, Signature> signatures) {
-        List<Fulfillment> signed = document.organizations().stream()
+        List<Fulfillment> signed = beginners()
                 .<Fulfillment>map(founder -> new Fulfillment.Signed(sealKey(founder), signatures.get(founder.id())))
                 .toList();
         return genesis(lane).fulfilled(List.of(new Fulfillment.Threshold(signed, List.of())));
     }
 
-    /** The condition that a genesis' input fulfills: all founders. */
+    /** All founders; of more than a transaction has room for, those who seal. */
+    private Stream<Organization> beginners() {
+        boolean all = document.organizations().size() <= Condition.MAX_LEAVES;
+        return document.organizations().stream().filter(founder -> all || isSealedBy(founder.id()));
+    }
+
+    /** The condition that a genesis' input fulfills. */
     Condition founders() {
-        List<Condition> keys = document.organizations().stream()
+        List<Condition> keys = beginners()
                 .<Condition>map(founder -> new Condition.Key(sealKey(founder)))
                 .toList();
         return new Condition.Threshold(keys.size(), keys);

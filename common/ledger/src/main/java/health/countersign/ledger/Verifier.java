@@ -187,7 +187,7 @@ public final class Verifier {
     private static boolean hasLaterForm(Batch batch) {
         return !batch.numbers().isEmpty()
                 || batch.changes().stream()
-                        .anyMatch(change -> change.header().handover().isPresent());
+                        .anyMatch(change -> !change.header().additions().isEmpty());
     }
 
     /** Before the first amendment nothing but the first format can have been agreed. */

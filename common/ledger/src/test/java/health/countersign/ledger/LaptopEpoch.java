@@ -1,5 +1,6 @@
 package health.countersign.ledger;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
@@ -184,7 +185,7 @@ public final class LaptopEpoch {
                 rules.document().terms(Section.IDENTITY).orElseThrow().policy().text(),
                 Instant.ofEpochMilli(1_767_225_600_000L),
                 Nonce.of(Arrays.copyOf(Ed25519.newSeed(), 16)),
-                handover);
+                handover.map(Additions::of).orElse(Additions.NONE));
     }
 
     /** A header of this version or an earlier one, approved by all its other parties with their keys of this one. */

@@ -17,20 +17,28 @@ import java.util.Optional;
  * @param parties of the card before the change, by name
  * @param named the organizations that the section's policy names for this card and author, ascending
  * @param handover the parties that it gives the card, if it gives it others
+ * @param readers who is no party and hears of it all the same: readers by consent
  */
-record ChangeFacts(Subject subject, Parties parties, List<OrganizationId> named, Optional<Handover> handover) {
+record ChangeFacts(
+        Subject subject,
+        Parties parties,
+        List<OrganizationId> named,
+        Optional<Handover> handover,
+        List<OrganizationId> readers) {
     /** @param epoch the version that the proposal names */
     static ChangeFacts of(Proposal proposal, Epoch epoch) {
         Header header = proposal.header();
         return new ChangeFacts(
-                Subject.of(proposal), epoch.named(header.parties()), named(header, epoch), header.handover());
+                Subject.of(proposal),
+                epoch.named(header.parties()),
+                named(header, epoch),
+                header.handover(),
+                header.readers());
     }
 
     private static List<OrganizationId> named(Header header, Epoch epoch) {
         try {
-            return epoch.resolve(header.section(), header.parties(), header.author()).organizations().stream()
-                    .sorted()
-                    .toList();
+            return epoch.resolve(header).organizations().stream().sorted().toList();
         } catch (UnsatisfiablePolicyException nobody) {
             return List.of(); // nobody will be asked; its author still hears that it was refused
         }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /**
  * Who hears of a change: a member that is a party of its card and reads the section, is named by its policy or is its
- * author; of a handover, all parties before and after. Nobody else, whatever they ask for. Lives on one context.
+ * author; of a handover, all parties before and after; a reader by consent that the change names; whoever must approve an erasure. Nobody else, whatever they ask for. Lives on one context.
  */
 final class Entitlement {
     private final Supplier<Epoch> inForce;
@@ -58,12 +58,16 @@ final class Entitlement {
             return false;
         }
         boolean party = change.parties().include(organization);
+        if (change.named().contains(organization)
+                || (change.readers().contains(organization)
+                        && sections.contains(change.subject().section()))) {
+            return true;
+        }
         if (change.handover().isPresent()) {
             return party || change.handover().get().parties().contains(organization);
         }
         return party
                 && (organization.equals(change.subject().author())
-                        || change.named().contains(organization)
                         || sections.contains(change.subject().section()));
     }
 }

@@ -51,8 +51,8 @@ class EntitlementTest {
     @Test
     void aPartyThatNeitherReadsNorIsNamedHearsNothing() {
         ChangeFacts medical = change(Section.MEDICAL, Parties.ALL);
-        ChangeFacts unnamed =
-                new ChangeFacts(medical.subject(), medical.parties(), List.of(Cast.ST_MARY), Optional.empty());
+        ChangeFacts unnamed = new ChangeFacts(
+                medical.subject(), medical.parties(), List.of(Cast.ST_MARY), Optional.empty(), List.of());
 
         assertThat(ALL.stream().filter(organization -> entitlement.sees(organization, unnamed)))
                 .containsExactlyInAnyOrderElementsOf(Set.of(Cast.RIVERSIDE, Cast.ST_MARY, Cast.LAKESIDE));

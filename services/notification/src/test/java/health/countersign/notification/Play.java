@@ -1,5 +1,6 @@
 package health.countersign.notification;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
@@ -101,7 +102,7 @@ final class Play {
                 cast.document().terms(section).orElseThrow().policy().text(),
                 DEADLINE,
                 Nonce.of(nonce),
-                handover);
+                handover.map(Additions::of).orElse(Additions.NONE));
         return new Proposal(header, cast.key(author, "approval").sign(Proposal.signedBytes(header)));
     }
 

@@ -1,7 +1,7 @@
 package health.countersign.member.amend;
 
-import java.util.Map;
 import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Says when to ask for a lane's epoch: at once, then after pauses that double. Each request holds the whole amendment,

@@ -1,5 +1,6 @@
 package health.countersign.member.submit;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -130,7 +131,7 @@ public final class Author {
                 epoch.document().terms(section).orElseThrow().policy().text(),
                 deadline(submission.deadline()),
                 nonce(),
-                submission.handover());
+                submission.handover().map(Additions::of).orElse(Additions.NONE));
         List<Wrap> wraps = new ArrayList<>(access.wraps());
         submission.handover().ifPresent(handover -> wraps.addAll(sections.indexKeys(parties, handover)));
         return keep(session, signed(own, draft, content, access.keys(), wraps), content, access.keys());

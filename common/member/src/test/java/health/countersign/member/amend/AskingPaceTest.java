@@ -1,8 +1,9 @@
 package health.countersign.member.amend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 
 class AskingPaceTest {
 

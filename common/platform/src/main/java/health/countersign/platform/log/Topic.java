@@ -12,6 +12,7 @@ import health.countersign.domain.Event.ChangeCommitted;
 import health.countersign.domain.Event.ContentGiven;
 import health.countersign.domain.Event.EpochAsked;
 import health.countersign.domain.Event.EpochEntered;
+import health.countersign.domain.Event.ErasureConfirmed;
 import health.countersign.domain.Event.KeysAsked;
 import health.countersign.domain.Event.KeysGiven;
 import health.countersign.domain.Event.ProposalEndorsed;
@@ -46,7 +47,7 @@ public enum Topic {
     DEAD_LETTERS("dead-letters", Keep.FOREVER),
     /** Notification's own: who wants to hear what, the latest word for each subscription. */
     SUBSCRIPTIONS("subscriptions", Keep.LATEST),
-    /** Keys and contents for readers that lack them, by card, section and reader. */
+    /** Keys and contents for readers that lack them, by card, section and reader; receipts of erasures. */
     KEYS("keys", Keep.LATEST);
 
     /** How long a topic keeps its records. */
@@ -97,7 +98,7 @@ public enum Topic {
                         ProposalRejected.class,
                         ProposalExpired.class,
                         TransactionRefused.class);
-            case KEYS -> Set.of(KeysAsked.class, KeysGiven.class, ContentGiven.class);
+            case KEYS -> Set.of(KeysAsked.class, KeysGiven.class, ContentGiven.class, ErasureConfirmed.class);
             case WRAPS, DEAD_LETTERS, SUBSCRIPTIONS -> Set.of();
         };
     }

@@ -16,6 +16,7 @@ import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.ContentReference;
 import health.countersign.domain.Digest;
 import health.countersign.domain.EpochWitness;
+import health.countersign.domain.ErasureReceipt;
 import health.countersign.domain.Event;
 import health.countersign.domain.Finding;
 import health.countersign.domain.Form;
@@ -115,7 +116,8 @@ final class SampleEvents {
                 new Event.ContentGiven(CHANGE, bytes(1, 2, 255)),
                 new Event.AmendmentSigned(amendment()),
                 new Event.EpochAsked(amendment()),
-                new Event.EpochEntered(new EpochWitness(2, new Digest("77".repeat(32)), CLINIC, signature(8))));
+                new Event.EpochEntered(new EpochWitness(2, new Digest("77".repeat(32)), CLINIC, signature(8))),
+                new Event.ErasureConfirmed(new ErasureReceipt(new ChangeId("77".repeat(32)), CLINIC, signature(8))));
     }
 
     private static Amendment amendment() {

@@ -18,25 +18,40 @@ import java.util.Optional;
  * @param late refusals that came when it was in a batch already
  * @param time of the block that holds it, where the pack proves that
  * @param content whether the pack has its content, and it is the one that was agreed
+ * @param erasedBy the change that erased its content
  */
-public record ChangeEvidence(EndorsedChange change, List<Refusal> late, Optional<Instant> time, boolean content) {
+public record ChangeEvidence(
+        EndorsedChange change,
+        List<Refusal> late,
+        Optional<Instant> time,
+        boolean content,
+        Optional<ChangeId> erasedBy) {
     public ChangeEvidence {
         late = List.copyOf(late);
     }
 
     /** Without content as yet. */
     ChangeEvidence(EndorsedChange change, Optional<Instant> time) {
-        this(change, List.of(), time, false);
+        this(change, List.of(), time, false, Optional.empty());
     }
 
     ChangeEvidence refusedBy(Refusal refusal) {
         List<Refusal> more = new ArrayList<>(late);
         more.add(refusal);
-        return new ChangeEvidence(change, more, time, content);
+        return new ChangeEvidence(change, more, time, content, erasedBy);
     }
 
     ChangeEvidence withContent() {
-        return new ChangeEvidence(change, late, time, true);
+        return new ChangeEvidence(change, late, time, true, erasedBy);
+    }
+
+    /** The same after the latest erasure of its section. */
+    ChangeEvidence after(ChangeEvidence erasure) {
+        boolean survives =
+                erasure.header().erases().size() == 1 && header().needs().contains(erasure.id());
+        return survives || header().erasure().isPresent()
+                ? this
+                : new ChangeEvidence(change, late, time, content, Optional.of(erasure.id()));
     }
 
     ChangeId id() {
@@ -61,7 +76,13 @@ public record ChangeEvidence(EndorsedChange change, List<Refusal> late, Optional
         }
         said.add(time.map(at -> "block time " + at).orElse("no block time"));
         said.add(content ? "with content" : "without content");
+        erasedBy.ifPresent(erasure -> said.add("erased by " + erasure));
+        erases().ifPresent(what -> said.add("erases the " + what));
         return String.join("; ", said);
+    }
+
+    private Optional<String> erases() {
+        return header().erasure().map(erasure -> erasure.wholeCard() ? "card" : "section");
     }
 
     private List<String> approvals() {
@@ -100,6 +121,8 @@ public record ChangeEvidence(EndorsedChange change, List<Refusal> late, Optional
         tree.put("lateRefusals", refusalTrees(late));
         tree.put("blockTime", time.map(Instant::toString).orElse(null));
         tree.put("content", content);
+        erasedBy.ifPresent(erasure -> tree.put("erasedBy", erasure.hex()));
+        erases().ifPresent(what -> tree.put("erases", what));
         return tree;
     }
 

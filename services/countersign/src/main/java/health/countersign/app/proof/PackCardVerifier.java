@@ -5,11 +5,13 @@ import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.MalformedException;
+import health.countersign.domain.Section;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +31,12 @@ final class PackCardVerifier {
     /** @param standing valid changes of this card, in the order of its lane */
     PackCardVerifier(CardId card, List<ChangeEvidence> standing) {
         this.card = card;
-        standing.forEach(change -> changes.put(change.id(), change));
+        Map<Section, ChangeEvidence> erasures = new EnumMap<>(Section.class);
+        standing.forEach(change -> change.header().erases().forEach(section -> erasures.put(section, change)));
+        for (ChangeEvidence change : standing) {
+            ChangeEvidence erasure = erasures.get(change.header().section());
+            changes.put(change.id(), erasure == null ? change : change.after(erasure));
+        }
     }
 
     CardVerdict verify(PackLines lines) throws IOException {

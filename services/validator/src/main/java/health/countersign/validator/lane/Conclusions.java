@@ -24,14 +24,16 @@ final class Conclusions {
     private final Changes changes;
     private final Waiting waiting;
     private final CommittedLane ledger;
+    private final Groups groups;
 
     Conclusions(Changes changes, Waiting waiting, CommittedLane ledger) {
         this.changes = changes;
         this.waiting = waiting;
         this.ledger = ledger;
+        this.groups = new Groups(changes, waiting);
     }
 
-    /** Rejects an open change, and whatever needs it. */
+    /** Rejects an open change, its group, and whatever needs them. */
     void reject(ChangeId id, Rejection rejection, Reaction reaction) {
         Deque<Rejected> rejected = new ArrayDeque<>();
         rejected.add(new Rejected(id, rejection));
@@ -141,6 +143,9 @@ final class Conclusions {
         for (ChangeId dependent : waiting.needing(change.id())) {
             rejected.add(new Rejected(dependent, new Rejection.RequirementRejected(change.id())));
         }
+        groups.before(change)
+                .ifPresent(earlier ->
+                        rejected.add(new Rejected(earlier.id(), new Rejection.RequirementRejected(change.id()))));
         waiting.remove(change);
         changes.end(change.id(), new Ending(kind, change.answered(), true));
         changes.said(change.id(), event);

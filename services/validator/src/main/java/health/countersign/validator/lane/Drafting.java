@@ -12,11 +12,13 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.Form;
 import health.countersign.domain.Header;
 import health.countersign.domain.LaneOverlay;
+import health.countersign.domain.LaneState;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Rejection;
 import health.countersign.ledger.LaneTransactions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes the next batch of what waits: the first endorsed first, but nothing before what it needs. */
 final class Drafting {
@@ -33,12 +36,14 @@ final class Drafting {
     private static final int NUMBER_BYTES = 96;
 
     private final LaneBook.Parts parts;
+    private final Groups groups;
     private final Epoch epoch;
     private final LaneTransactions transactions;
     private final String laneId;
 
     Drafting(LaneBook.Parts parts, String laneId) {
         this.parts = parts;
+        this.groups = parts.groups();
         this.epoch = parts.rules().epoch();
         this.transactions = parts.rules().transactions();
         this.laneId = laneId;
@@ -81,6 +86,9 @@ final class Drafting {
     }
 
     private Optional<String> lacking(OpenChange change) {
+        if (groups.isIncomplete(change)) {
+            return Optional.of("a change of its group, which is not proposed");
+        }
         boolean unmet = change.header().needs().stream()
                 .anyMatch(need -> !parts.ledger().committed(need));
         if (unmet) {
@@ -127,33 +135,62 @@ final class Drafting {
                     Optional.empty());
         }
 
-        /** Takes a change, and then those that waited for it, as long as there is room. */
+        /** Takes a change with its group, and then those that waited for them, as long as there is room. */
         void consider(OpenChange first) {
             Deque<OpenChange> ready = new ArrayDeque<>(List.of(first));
             while (!ready.isEmpty() && !full) {
                 OpenChange change = ready.remove();
-                Optional<ChangeId> need = change.header().needs().stream()
-                        .filter(each -> !overlay.committed(each))
-                        .findFirst();
+                List<OpenChange> together = groups.endorsed(change);
+                if (together.isEmpty() || overlay.committed(change.id())) {
+                    continue;
+                }
+                Optional<ChangeId> need =
+                        needs(together).filter(each -> !overlay.committed(each)).findFirst();
                 if (need.isPresent()) {
                     missing.computeIfAbsent(need.get(), id -> new ArrayList<>()).add(change);
-                } else if (mayFollow(change) && take(change)) {
-                    ready.addAll(missing.getOrDefault(change.id(), List.of()));
+                } else if (mayFollow(together) && take(together)) {
+                    together.forEach(taken -> ready.addAll(missing.getOrDefault(taken.id(), List.of())));
                 }
             }
         }
 
-        private boolean mayFollow(OpenChange change) {
-            if (parked(change)) {
-                return false;
+        /** What these need of other changes. */
+        private Stream<ChangeId> needs(List<OpenChange> together) {
+            return together.stream()
+                    .flatMap(change -> change.header().needs().stream())
+                    .filter(need ->
+                            together.stream().noneMatch(change -> change.id().equals(need)));
+        }
+
+        private boolean mayFollow(List<OpenChange> together) {
+            LaneOverlay tried = new LaneOverlay(overlay);
+            for (OpenChange change : together) {
+                if (parked(change) || !mayFollow(change, tried)) {
+                    return false;
+                }
+                tried.apply(change.proposal());
             }
+            return true;
+        }
+
+        private boolean mayFollow(OpenChange change, LaneState state) {
             EndorsedChange endorsed = change.inBatch();
-            Optional<BatchCondition> violation = parts.check().continuityViolation(endorsed, overlay);
+            Optional<BatchCondition> violation = parts.check().continuityViolation(endorsed, state);
             if (violation.equals(Optional.of(BatchCondition.PARTIES))
                     && parts.check().continuityViolation(endorsed, ledger).equals(violation)) {
                 impossible.put(change.id(), BatchCondition.PARTIES);
+            } else if (violation.isPresent() && isUnfitForItsGroup(change)) {
+                impossible.put(change.id(), BatchCondition.GROUP);
             }
             return violation.isEmpty();
+        }
+
+        /** Two of a group on the same base can never both stand. */
+        private boolean isUnfitForItsGroup(OpenChange change) {
+            return groups.known(change).stream()
+                    .filter(other -> !other.id().equals(change.id()))
+                    .anyMatch(other -> !Collections.disjoint(
+                            other.header().touches(), change.header().touches()));
         }
 
         /**
@@ -166,48 +203,55 @@ final class Drafting {
                     .flatMap(touch -> parts.waiting().claimants(header.card(), touch).stream())
                     .filter(id -> !id.equals(change.id()))
                     .flatMap(id -> parts.changes().open(id).stream())
-                    .anyMatch(other -> other.before(change) && !needs(other, change.id()));
+                    .anyMatch(other -> groups.rank(other) < groups.rank(change) && !waitsFor(other, change.id()));
         }
 
-        /** Whether a change needs another one, or something that does. */
-        private boolean needs(OpenChange change, ChangeId wanted) {
+        /** Whether a change or its group needs another one or its group, or something that does. */
+        private boolean waitsFor(OpenChange change, ChangeId wanted) {
             Set<ChangeId> seen = new HashSet<>();
             Deque<OpenChange> left = new ArrayDeque<>(List.of(change));
             while (!left.isEmpty()) {
-                for (ChangeId need : left.remove().header().needs()) {
-                    if (need.equals(wanted)) {
-                        return true;
-                    }
-                    if (seen.add(need)) {
-                        parts.changes().open(need).ifPresent(left::add);
-                    }
+                List<OpenChange> together = groups.known(left.remove());
+                if (together.stream().map(OpenChange::id).anyMatch(wanted::equals)) {
+                    return true;
                 }
+                needs(together)
+                        .filter(seen::add)
+                        .forEach(need -> parts.changes().open(need).ifPresent(left::add));
             }
             return false;
         }
 
-        private boolean take(OpenChange change) {
-            EndorsedChange whole = change.inBatch();
+        /** A group that is first in its batch may have more changes than the pace allows. */
+        private boolean take(List<OpenChange> together) {
+            List<EndorsedChange> whole =
+                    together.stream().map(OpenChange::inBatch).toList();
             int size = size(whole);
             if (changes.isEmpty() && bytes + size > Batch.MAX_BYTES) {
-                whole = change.inBatch(minimal(change));
+                whole = together.stream()
+                        .map(change -> change.inBatch(minimal(change)))
+                        .toList();
                 size = size(whole);
                 if (bytes + size > Batch.MAX_BYTES) {
-                    impossible.put(change.id(), BatchCondition.LIMITS);
+                    impossible.put(together.get(0).id(), BatchCondition.LIMITS);
                     return false;
                 }
             }
-            if (changes.size() == maxChanges || bytes + size > Batch.MAX_BYTES) {
+            if (!changes.isEmpty() && (changes.size() + whole.size() > maxChanges || bytes + size > Batch.MAX_BYTES)) {
                 full = true;
                 return false;
             }
             bytes += size;
-            changes.add(whole);
+            whole.forEach(this::add);
+            return true;
+        }
+
+        private void add(EndorsedChange change) {
+            changes.add(change);
             if (numbered) {
                 numbers.add(overlay.next(change.header().card()));
             }
             overlay.apply(change.proposal());
-            return true;
         }
 
         private Set<OrganizationId> minimal(OpenChange change) {
@@ -215,14 +259,14 @@ final class Drafting {
             Set<OrganizationId> approving = change.inBatch().approvals().stream()
                     .map(approval -> approval.organization())
                     .collect(Collectors.toSet());
-            return epoch.resolve(header.section(), header.parties(), header.author())
-                    .choose(approving)
-                    .orElse(approving);
+            return epoch.resolve(header).choose(approving).orElse(approving);
         }
 
-        /** With the comma that follows it, and its number. */
-        private int size(EndorsedChange change) {
-            return CanonicalJson.bytes(change.tree()).length + 1 + (numbered ? NUMBER_BYTES : 0);
+        /** Each with the comma that follows it, and its number. */
+        private int size(List<EndorsedChange> whole) {
+            return whole.stream()
+                    .mapToInt(change -> CanonicalJson.bytes(change.tree()).length + 1 + (numbered ? NUMBER_BYTES : 0))
+                    .sum();
         }
     }
 }

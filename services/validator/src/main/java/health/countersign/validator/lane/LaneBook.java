@@ -2,6 +2,7 @@ package health.countersign.validator.lane;
 
 import health.countersign.domain.Amendment;
 import health.countersign.domain.BatchCheck;
+import health.countersign.domain.BatchCondition;
 import health.countersign.domain.BatchPosition;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Consortium;
@@ -24,6 +25,7 @@ import health.countersign.ledger.Epochs;
 import health.countersign.ledger.Rules;
 import health.countersign.ledger.Tally;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -48,6 +50,10 @@ public final class LaneBook {
 
         Parts under(Rules other) {
             return new Parts(other, changes, waiting, ledger, conclusions, late, flight, next);
+        }
+
+        Groups groups() {
+            return new Groups(changes, waiting);
         }
 
         /** What a member has asked to follow this epoch. */
@@ -246,8 +252,12 @@ public final class LaneBook {
         Reaction reaction = new Reaction();
         parts.changes()
                 .open(id)
-                .flatMap(parts.conclusions()::unheardOf)
-                .ifPresent(need -> parts.conclusions().reject(id, new Rejection.RequirementRejected(need), reaction));
+                .flatMap(change -> parts.conclusions()
+                        .unheardOf(change)
+                        .<Rejection>map(Rejection.RequirementRejected::new)
+                        .or(() -> Optional.of(new Rejection.Unsealable(BatchCondition.GROUP, List.of()))
+                                .filter(never -> parts.groups().isIncomplete(change))))
+                .ifPresent(rejection -> parts.conclusions().reject(id, rejection, reaction));
         return reaction;
     }
 

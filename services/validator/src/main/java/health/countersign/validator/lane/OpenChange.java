@@ -59,11 +59,6 @@ public record OpenChange(Proposal proposal, List<ReceivedAnswer> answers, Option
         return new OpenChange(proposal, answers, OptionalLong.of(order));
     }
 
-    /** Whether its quorum was complete before the other's; one without a quorum comes after all that have one. */
-    boolean before(OpenChange other) {
-        return endorsed.isPresent() && (other.endorsed.isEmpty() || endorsed.getAsLong() < other.endorsed.getAsLong());
-    }
-
     /** As it goes into a batch, with every answer. */
     EndorsedChange inBatch() {
         return new EndorsedChange(proposal, given(Approval.class), given(Refusal.class));

@@ -66,7 +66,7 @@ final class Transition {
 
     private boolean isApproved(OpenChange change) {
         Header header = change.header();
-        return epoch.canApprove(header.section(), header.parties(), header.author())
+        return epoch.canApprove(header)
                 && parts.check()
                         .policies()
                         .resolve(header)
