@@ -1,8 +1,8 @@
 // What the members agreed: whose keys count, and who must approve and seal, in one version of the consortium.
-import { counts, fingerprintOf } from './amendment.js';
+import { counts, fingerprintOf, isDocument } from './amendment.js';
 import { base58, canonical, digest, isSigned, statement } from './hashes.js';
 
-const KNOWN_FORMS = ['handover', 'numbers'];
+const KNOWN_FORMS = ['consent', 'erasure', 'groups', 'handover', 'numbers'];
 
 /** A policy such as `all(role:insurance, any(role:medical))` over these parties; it fails if they cannot satisfy it. */
 function resolve(text, parties, author) {
@@ -40,6 +40,7 @@ export class Agreement {
   /** The latest agreement; it fails if not every founder signed all of the file, or if an amendment does not count. */
   static async of(file, amendments) {
     const { document, signatures, lanes, annexSignatures, ledger } = file;
+    if (!isDocument(document)) throw new Error('The consortium file has a form that this page does not know');
     const fingerprint = digest('consortium', document);
     const annex = { v: ledger ? 2 : 1, document: fingerprint, lanes, ...(ledger ? { ledger } : {}) };
     for (const [given, signed] of [[signatures, statement('consortium', document)], [annexSignatures, statement('annex', annex)]]) {
@@ -94,6 +95,23 @@ export class Agreement {
     return this.forms.includes('handover') && section === 'identity' && touches.some(([touched, base]) => touched === key && base !== null);
   }
 
+  #hasAgreedForm(header) {
+    const { handover, readers, group, erasure, section } = header;
+    return (!handover || this.#mayHandOver(header)) && (!readers || this.forms.includes('consent')) && (!group || this.forms.includes('groups'))
+      && (!erasure || (this.forms.includes('erasure') && erasure.card === (section === 'identity')));
+  }
+
+  /** An erasure needs all other holders; any other change its section's policy, which must need a reader. */
+  #isQuorum(approved, { section, author, erasure }, parties) {
+    const ids = parties.map((each) => each.id);
+    if (erasure) {
+      const holders = [...erasure.others.filter((id) => this.members.has(id)), ...ids.filter((id) => erasure.card || this.reads(id, section))].filter((id) => id !== author);
+      return holders.length > 0 && holders.every((id) => approved.includes(id));
+    }
+    const policy = resolve(this.document.sections[section].policy, parties, author);
+    return satisfies(approved, policy) && !satisfies(ids.filter((id) => !this.reads(id, section)), policy);
+  }
+
   /** Whether the author of a change signed it and may write it, who approved it, and whether they are enough. */
   async judge(id, { header, signature, approvals, refusals }) {
     const terms = this.document.sections[header.section];
@@ -102,21 +120,20 @@ export class Agreement {
     const author = isParty(header.author) && this.#has(header.author, terms.writers) && await this.#signs(header.author, signature, 'proposal', header);
     const heard = new Set([header.author]);
     const answers = async (organization, by, kind, said) => {
-      const first = isParty(organization) && !heard.has(organization);
+      const holds = this.members.has(organization) && (header.erasure?.others.includes(organization) ?? false);
+      const first = (isParty(organization) || holds) && !heard.has(organization);
       heard.add(organization);
       return first && this.#signs(organization, by, kind, { v: 1, consortium: header.consortium, change: id, organization, ...said });
     };
     const approved = [];
-    let honest = this.at(header.consortium) !== undefined && header.policy === terms.policy && (!header.handover || this.#mayHandOver(header));
+    let honest = this.at(header.consortium) !== undefined && header.policy === terms.policy && this.#hasAgreedForm(header);
     for (const [organization, basis, remarks, by] of approvals) {
       const fits = basis === (this.#has(organization, terms.readers) ? 'content' : 'header');
       if (fits && await answers(organization, by, 'approval', { basis, remarks })) approved.push(organization);
       else honest = false;
     }
     for (const [organization, reasons, by] of refusals) honest = await answers(organization, by, 'refusal', { reasons }) && honest;
-    const policy = resolve(terms.policy, parties, header.author);
-    const strangers = parties.filter((each) => !this.#has(each.id, terms.readers)).map((each) => each.id);
-    return { author, approved, enough: honest && satisfies(approved, policy) && !satisfies(strangers, policy) };
+    return { author, approved, enough: honest && this.#isQuorum(approved, header, parties) };
   }
 
   #sealPolicy() { return resolve(this.document.seal, [...this.members.values()]); }

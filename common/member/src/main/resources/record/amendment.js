@@ -1,5 +1,5 @@
 // Whether an amendment may follow a version of the consortium: docs/proof.md, "An amendment".
-import { canonical, digest, isSigned, statement } from './hashes.js';
+import { canonical, digest, isAscending, isSigned, statement } from './hashes.js';
 
 const USES = ['approval', 'seal', 'recovery', 'wrapping'];
 
@@ -8,6 +8,15 @@ const unsigned = ({ signatures, ...rest }) => rest;
 
 /** What names an amendment, whoever has signed it. */
 export const fingerprintOf = (amendment) => digest('amendment', unsigned(amendment));
+
+/** Whether a document has the form that its `v` says: the second has partners, who are other members. */
+export function isDocument({ v, organizations, partners }) {
+  if (partners === undefined) return v === 1;
+  const members = new Set(organizations.map((each) => each.id));
+  const fits = ([id, others]) => isAscending(others) && others.length > 0 && !others.includes(id) && [id, ...others].every((each) => members.has(each));
+  const lists = Object.entries(partners ?? {});
+  return v === 2 && lists.length > 0 && lists.every(fits);
+}
 
 const hasNewKeys = (before, member) => !same(before.members.get(member.id)?.keys, member.keys);
 
@@ -22,7 +31,7 @@ function follows(before, { document, ledger, forms }) {
 function changesNothing(before, { document, ledger }) {
   const old = before.document;
   return document.organizations.every((each) => same(before.members.get(each.id), each)) && same(ledger, before.ledger)
-    && (document.organizations.length < old.organizations.length || (same(document.sections, old.sections) && document.seal === old.seal));
+    && (document.organizations.length < old.organizations.length || ['sections', 'seal', 'partners'].every((terms) => same(document[terms], old[terms])));
 }
 
 /** No id and no key comes back. */
@@ -58,7 +67,7 @@ async function isAgreed(before, amendment) {
 /** Whether an amendment has a form that may follow an agreement, and enough signatures. */
 export async function counts(before, amendment) {
   const { organizations } = amendment.document;
-  return amendment.v === 1 && follows(before, amendment) && (before.amendment !== undefined || changesNothing(before, amendment))
+  return amendment.v === 1 && isDocument(amendment.document) && follows(before, amendment) && (before.amendment !== undefined || changesNothing(before, amendment))
     && organizations.every((member) => isFresh(before, member))
     && amendment.contacts.every(([id]) => organizations.some((member) => member.id === id && hasNewKeys(before, member)))
     && isAgreed(before, amendment);

@@ -35,8 +35,12 @@ export const canonical = (tree) => {
   return JSON.stringify(tree).replace(/\\u([0-9a-f]{4})|\\./g, (escape, code) => (code ? `\\u${code.toUpperCase()}` : escape));
 };
 
+/** Whether this is a list of texts, each greater than the one before. */
+export const isAscending = (list) => Array.isArray(list) && list.every((each, at) => typeof each === 'string' && (at === 0 || list[at - 1] < each));
+
 export const statement = (kind, tree) => utf8(`countersign/${kind}/v1\0${canonical(tree)}`);
 export const digest = (kind, tree) => hex(sha256(statement(kind, tree)));
+export const sha256Hex = (text) => hex(sha256(utf8(text)));
 export const sha3 = (text) => sha3_256(utf8(text));
 export const sha3Hex = (text) => hex(sha3(text));
 

@@ -61,7 +61,7 @@ export class Lane {
     return batch.lane === this.number && batch.seq === this.length && canonical(batch.consortium) === canonical(agreement.document.version)
       && batch.v === (numbered || batch.amendment ? FORMAT : 1) && batch.numbers?.length === (numbered ? changes.size : undefined)
       && (batch.amendment ? !changes.size && !batch.refused.length : changes.size > 0)
-      && (agreement.amendment !== undefined || batch.changes.every(({ header }) => !header.handover))
+      && (agreement.amendment !== undefined || batch.changes.every(({ header }) => header.v === 1))
       && changes.size === batch.changes.length && changes.size <= MOST_CHANGES && new TextEncoder().encode(canonical(batch)).length <= MOST_BYTES
       && (await Promise.all(batch.refused.map((refusal) => agreement.refuses(...refusal)))).every(Boolean);
   }
@@ -80,12 +80,32 @@ export class Lane {
   }
 
   async #takeChanges(transaction, changes) {
-    const enough = await Promise.all([...changes].map(([change, said]) => this.#isAgreed(change, said)));
-    [...changes].forEach(([change, { header, number }], at) => {
-      const isDue = !number || canonical(number) === canonical(this.#due(header.card));
-      if (enough[at] && isDue && this.#continues(change, header)) this.#apply(change, header);
-      else this.faults.push({ transaction, change });
-    });
+    const agreed = new Map(await Promise.all([...changes].map(async ([change, said]) => [change, await this.#isAgreed(change, said)])));
+    for (const [change, { together }] of changes) {
+      if (!together.length) this.faults.push({ transaction, change });
+      else if (together[0] === change && !(together.every((each) => agreed.get(each)) && this.#applyAll(together, changes))) {
+        this.faults.push(...together.map((each) => ({ transaction, change: each })));
+      }
+    }
+  }
+
+  /** Whether these changes continue the lane, one after the other. If one does not, none has any effect. */
+  #applyAll(together, changes) {
+    const undo = [];
+    const set = (map, key, value) => {
+      const before = map.get(key);
+      undo.unshift(before === undefined ? () => map.delete(key) : () => map.set(key, before));
+      map.set(key, value);
+    };
+    for (const change of together) {
+      const { header, number } = changes.get(change);
+      if ((number && canonical(number) !== canonical(this.#due(header.card))) || !this.#continues(change, header)) {
+        undo.forEach((step) => step());
+        return false;
+      }
+      this.#apply(change, header, set);
+    }
+    return true;
   }
 
   #due(card) { return this.#numbers.get(card) ?? [1, null]; }
@@ -111,11 +131,11 @@ export class Lane {
       && (begins(`keys|${section}`) || this.#version(card, key(`keys|${section}`)) !== null);
   }
 
-  #apply(id, header) {
+  #apply(id, header, set) {
     const { card, parties, touches, handover } = header;
-    this.standing.set(id, { header, agreement: this.agreement });
-    this.#numbers.set(card, [this.#due(card)[0] + 1, id]);
-    touches.forEach(([key]) => this.#versions.set(`${card} ${key}`, id));
-    this.#parties.set(card, handover?.parties ?? parties);
+    set(this.standing, id, { header, agreement: this.agreement });
+    set(this.#numbers, card, [this.#due(card)[0] + 1, id]);
+    touches.forEach(([key]) => set(this.#versions, `${card} ${key}`, id));
+    set(this.#parties, card, handover?.parties ?? parties);
   }
 }

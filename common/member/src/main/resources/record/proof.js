@@ -62,6 +62,16 @@ function missing(found, view) {
   ].flat().filter(Boolean);
 }
 
+/** What the ledger says of erasures on these cards. */
+function erasures(found, view) {
+  const [invented, kept] = ['invented', 'kept'].map((kind) => found.flatMap((each) => each[kind]));
+  return [
+    invented.length && verdict(false, words.erasureInvented([...new Set(invented)].map((each) => words.sections[each]).join(', '))),
+    kept.length && [verdict(false, words.erasedKept(kept.length)), button(words.reload, () => view.refresh())],
+    !invented.length && !kept.length && found.some((each) => each.signed) && verdict(true, words.erasureSigned),
+  ].flat();
+}
+
 const heads = (text, found) => quiet(text, ' ', el('code', {}, [...new Set(found.map((each) => each.head))].join(' ')));
 
 /** Whether the service hides an entry of cards whose changes have no numbers: only the whole lane of the ledger can tell. */
@@ -83,10 +93,11 @@ const unknown = (view, numbered, others, marks) => el('details', {}, el('summary
 export const checkRecord = (view) => check(words.checkAll, async (progress) => {
   const { verifyAll, fingerprints } = await checker();
   const { cards, entries } = view.record;
-  const [results, numbered, others] = [[], [], []];
+  const [results, erased, numbered, others] = [[], [], [], []];
   for (const card of cards) {
     const found = await verifyAll(card, entries.filter((each) => each.card === card.card), asker(view), (done) => progress(results.length + done, entries.length));
     results.push(...found.checked);
+    erased.push(found.erased);
     if (found.missing) numbered.push(found.missing);
     else others.push(card);
   }
@@ -94,8 +105,9 @@ export const checkRecord = (view) => check(words.checkAll, async (progress) => {
   // That nothing is missing is said only if it is known of all cards.
   const tells = !others.length || numbered.some((each) => each.gaps || each.hidden.length);
   return [
-    verdict(!wrong.length, wrong.length ? words.someWrong(wrong.length, results.length) : words.allRight(results.length)),
+    results.length > 0 && verdict(!wrong.length, wrong.length ? words.someWrong(wrong.length, results.length) : words.allRight(results.length)),
     wrong.length ? el('ul', {}, wrong.map(({ entry, steps }) => el('li', {}, el('strong', {}, view.record.title(entry)), shown(steps, view.consortium)))) : null,
+    ...erasures(erased, view),
     ...tells ? missing(numbered, view) : [],
     unknown(view, numbered, others, await fingerprints(asker(view))),
   ].filter(Boolean);

@@ -4,7 +4,7 @@ import { Agreement } from './agreement.js';
 import { charter } from './consortium.js';
 import { bytes, canonical, commitment, laneOf, requireEd25519 } from './hashes.js';
 import { Lane } from './lane.js';
-import { byNumbers } from './numbers.js';
+import { byNumbers, inOrder, isAgreed } from './numbers.js';
 import { read } from './transaction.js';
 
 const agreed = async (ask) => {
@@ -35,24 +35,37 @@ function entries(leaves, header) {
 
 const FAILED = { header: {}, entries: new Map(), author: false, approved: [], enough: false, sealed: [] };
 
+/** Judges each change of a batch once, and only if somebody asks: most are of other cards. */
+function judging(batch, agreement) {
+  const verdicts = new Map();
+  const alone = (id) => verdicts.get(id) ?? verdicts.set(id, or(FAILED, () => agreement.judge(id, batch.get(id)))).get(id);
+  return async (id) => {
+    const group = await Promise.all(batch.get(id).together.map(alone));
+    const verdict = await alone(id);
+    const others = group.filter((each) => each !== verdict);
+    return { ...verdict, enough: verdict.enough && group.length > 0 && others.every((each) => each.author && each.enough) };
+  };
+}
+
 /** The changes of a proof by their ids, each with what is proven of it by the version that its batch names. */
 async function proven(card, proof, latest) {
   const transactions = new Map();
   for (const each of proof.transactions) {
     transactions.set(each.id, await or(undefined, async () => {
       const agreement = latest.at(each.metadata.consortium);
-      return each.metadata.amendment ? undefined : { agreement, ...await read(each, agreement) };
+      if (each.metadata.amendment) return undefined;
+      const batch = await read(each, agreement);
+      return { agreement, ...batch, judge: judging(batch.changes, agreement) };
     }));
   }
   const changes = new Map();
   for (const { change: id, transaction, leaves } of proof.changes) {
     changes.set(id, await or(FAILED, async () => {
-      const { agreement, lane, sealed, changes: batch } = transactions.get(transaction);
-      const change = batch.get(id);
-      const { header, place, number } = change;
+      const { agreement, lane, sealed, changes: batch, judge } = transactions.get(transaction);
+      const { header, place, number, together } = batch.get(id);
       if (header.card !== card || lane !== laneOf(card, agreement.lanes.length)) return FAILED;
       if (agreement.forms.includes('numbers') !== (number !== undefined)) return FAILED;
-      return { header, agreement, place, number, sealed, entries: entries(leaves, header), ...await agreement.judge(id, change) };
+      return { header, agreement, place, number, together, sealed, entries: entries(leaves, header), ...await judge(id) };
     }));
   }
   return changes;
@@ -96,26 +109,51 @@ const shownIn = ({ sections }) => new Map(Object.values(sections).flatMap((secti
 
 /**
  * Whether an organization was given the content of a change: it was a party and read the section then, or a handover
- * since has given it the history. Who the patient is, every handover gives.
+ * or a consent since has given it the history. Who the patient is and what she consents to, every handover gives.
+ *
+ * @param since the headers that hand the card over or name readers, from this change on
  */
 function isOwed(organization, { header, agreement }, since) {
   return (agreement.reads(organization, header.section) && agreement.names(header.parties, organization))
-    || since.some(({ parties, history }) => parties.includes(organization) && (history || header.section === 'identity'));
+    || since.some(({ handover, readers }) => readers?.includes(organization)
+      || (handover?.parties.includes(organization) && (handover.history || ['identity', 'consent'].includes(header.section))));
+}
+
+/** Tells by its header whether a change of a card is erased by one of these, in their order: docs/protocol.md, "Erasures". */
+function erasedBy(changes) {
+  const erasures = changes.filter(([, { header }]) => header.erasure);
+  const isWhole = erasures.some(([, { header }]) => header.erasure.card);
+  const latest = new Map(erasures.map(([change, { header }]) => [header.section, change]));
+  return ({ section, requires }) => isWhole || (latest.has(section) && !requires.includes(latest.get(section)));
+}
+
+/** Holds what a service says is erased, and what it shows, against the erasures that all holders signed. */
+function erasures(shown, changes) {
+  const agreedOn = [...changes].filter(([, each]) => isAgreed(each)).sort(inOrder);
+  const signed = new Map(agreedOn.filter(([, { header }]) => header.erasure));
+  const isSigned = ({ change, section }) => signed.has(change) && (signed.get(change).header.erasure.card || signed.get(change).header.section === section);
+  const isErased = erasedBy(agreedOn);
+  return {
+    signed: signed.size,
+    invented: (shown.flags ?? []).filter((flag) => flag.code === 'erased' && !isSigned(flag)).map((flag) => flag.section),
+    kept: [...shownIn(shown).values()].filter((entry) => changes.get(entry.version)?.agreement && isErased(changes.get(entry.version).header)),
+  };
 }
 
 /** The latest changes of each entry of a card that should be shown, and those that the service should open and does not. */
 function expected({ card, sections, organization }, standing, opened) {
   const changes = [...standing].filter(([, { header }]) => header.card === card);
-  const handovers = changes.flatMap(([, { header }], at) => (header.handover ? [{ ...header.handover, at }] : []));
+  const opening = changes.flatMap(([, { header: { handover, readers } }], at) => (handover || readers?.includes(organization) ? [{ handover, readers, at }] : []));
+  const isErased = erasedBy(changes);
   const latest = new Map();
   let closed = 0;
   changes.forEach(([change, each], at) => {
     const { section, author } = each.header;
-    if (!sections[section].readable) return;
+    if (!sections[section].readable || each.header.erasure || isErased(each.header)) return;
     const names = [...opened.get(change)?.entries.keys() ?? []];
     names.forEach((entry) => latest.set(entry, { change, section, author, entry }));
     if (names.length) return;
-    if (isOwed(organization, each, handovers.filter((handover) => handover.at >= at))) latest.set(change, { change, section, author });
+    if (isOwed(organization, each, opening.filter((later) => later.at >= at))) latest.set(change, { change, section, author });
     else closed++;
   });
   return { latest, closed };
@@ -139,16 +177,18 @@ async function lacking(shown, latest, standing, ask) {
  * @param shown what `/v1/cards/{card}` answered
  * @param progress is told how many entries are checked
  * @return `checked`: `{entry, steps}` for each, in their order; `missing`: what `complete` gives, with `gaps`, how many
- *     changes the service withholds altogether, and with the last change as `head`; nothing if numbers cannot tell
+ *     changes the service withholds altogether, and with the last change as `head`; nothing if numbers cannot tell;
+ *     `erased`: how many erasures are `signed`, the sections whose erasure is `invented`, and erased entries that are `kept`
  */
 export async function verifyAll(shown, all, ask, progress = () => {}) {
   const changes = await record(shown.card, ask, await agreed(ask), (some) => progress(all.filter((entry) => some.has(entry.version)).length));
   const checked = all.map((entry) => ({ entry, steps: steps(entry, changes.get(entry.version) ?? FAILED) }));
+  const erased = erasures(shown, changes);
   const numbered = byNumbers(changes);
-  if (!numbered) return { checked };
+  if (!numbered) return { checked, erased };
   const { standing, gaps, head } = numbered;
   const { latest, closed } = expected(shown, standing, changes);
-  return { checked, missing: { ...await lacking(shown, latest, standing, ask), closed, gaps, wrong: [], faults: [], head } };
+  return { checked, erased, missing: { ...await lacking(shown, latest, standing, ask), closed, gaps, wrong: [], faults: [], head } };
 }
 
 /**
