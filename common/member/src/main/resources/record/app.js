@@ -2,9 +2,10 @@
 
 import { Access } from './access.js';
 import { claimsPart } from './claims.js';
+import { consentPart } from './consent.js';
 import { charter, Consortium } from './consortium.js';
 import { el } from './element.js';
-import { askReason } from './emergency.js';
+import { askReason, Emergency } from './emergency.js';
 import { findPart } from './find.js';
 import { historyPart } from './history.js';
 import { medicinesPart, newsPart, problemsPart, restPart, vaccinationsPart } from './medical.js';
@@ -24,13 +25,13 @@ const top = document.getElementById('top');
 const care = (view) => [el('div', { class: 'columns' }, el('div', {}, medicinesPart(view), problemsPart(view)), newsPart(view)), resultsPart(view), vaccinationsPart(view)];
 
 /** What people look for now and then. */
-const behind = (view) => onScreen(restPart(view), readsPart(view), historyPart(view));
+const behind = (view) => onScreen(consentPart(view), restPart(view), readsPart(view), historyPart(view));
 
 /** What stands first, and the purpose of reading, by who looks (HL7 PurposeOfUse). */
 const ROLES = {
   clinician: { purpose: 'TREAT', parts: (view) => [care(view), waitingPart(view), claimsPart(view), refusedPart(view), behind(view)] },
   desk: { purpose: 'HPAYMT', parts: (view) => [claimsPart(view), waitingPart(view), refusedPart(view), behind(view)] },
-  patient: { purpose: 'PATRQT', parts: (view) => [care(view), onScreen(readsPart(view)), waitingPart(view), claimsPart(view), refusedPart(view), onScreen(restPart(view)), onScreen(historyPart(view))] },
+  patient: { purpose: 'PATRQT', parts: (view) => [care(view), onScreen(consentPart(view), readsPart(view)), waitingPart(view), claimsPart(view), refusedPart(view), onScreen(restPart(view)), onScreen(historyPart(view))] },
 };
 
 class Page {
@@ -52,9 +53,9 @@ class Page {
       el('a', { class: 'skip', href: '#main' }, words.skip),
       el('p', {}, el('img', { src: 'icon.svg', alt: '', width: 28, height: 28 }), this.consortium.name(this.organization)),
       el('nav', {}, this.access.claims.patient ? null : link(words.find, ''), button(words.print, () => print()),
-        this.access.claims.patient ? null : button(words.emergency, () => askReason((purpose, reason) => this.emergency(purpose, reason))),
+        this.access.claims.patient ? null : button(words.emergency, () => askReason((reason, card) => this.turn(new Emergency(this.server, reason), card))),
         others.map(next), button(words.signOut, () => this.leave())),
-      this.reason ? el('p', { class: 'alarm', role: 'alert' }, words.emergencyOn(this.reason), ' ', button(words.emergencyEnd, () => this.emergency(this.role.purpose, null))) : '',
+      this.emergency ? el('p', { class: 'alarm', role: 'alert' }, words.emergencyOn(this.emergency.reason), ' ', button(words.emergencyEnd, () => this.turn(null))) : '',
     );
   }
 
@@ -68,9 +69,11 @@ class Page {
     main.replaceChildren(el('section', {}, el('h1', {}, words.signedOut), button(words.signIn, () => location.reload())));
   }
 
-  emergency(purpose, reason) {
-    this.server.purpose = purpose;
-    this.reason = reason;
+  /** Begins an emergency, at a card if one is named, or ends it. */
+  turn(emergency, card) {
+    this.emergency = emergency;
+    this.server.purpose = emergency?.purpose ?? this.role.purpose;
+    if (card) history.pushState(null, '', `?card=${card}`);
     this.head();
     this.show();
   }
@@ -87,24 +90,32 @@ class Page {
   async show() {
     const query = new URLSearchParams(location.search);
     const own = this.access.claims.patient;
+    const shown = Symbol('shown');
+    this.shown = shown;
     if (!own && !query.has('patient') && !query.has('card')) {
       main.replaceChildren(findPart(this, history.state?.who, (who) => history.replaceState({ who }, '')));
       main.querySelector('input').focus();
       return;
     }
-    this.shown = location.href;
-    main.replaceChildren(el('p', { class: 'quiet', role: 'status' }, words.wait));
+    const status = el('p', { class: 'quiet', role: 'status' }, words.wait);
+    main.replaceChildren(status);
+    const draw = (record) => { if (this.shown === shown) this.draw(record); };
     try {
       const card = query.get('card') ?? await (own ? this.ownCard() : this.cardOf(query.get('patient')));
-      const record = await readRecord(this.server, card);
-      if (this.shown !== location.href) return;
-      const view = { isPatient: Boolean(own), server: this.server, consortium: this.consortium, record, refresh: () => this.show() };
-      main.replaceChildren(personPart(view), ...this.role.parts(view).flat(Infinity).filter(Boolean), paperPart(view));
-      main.querySelector('h1').focus();
-      requestAnimationFrame(() => setTimeout(() => performance.mark('record'))); // when it is painted: docs/performance.md
+      if (this.emergency) await this.emergency.open(card, { draw, status, isWanted: () => this.shown === shown });
+      else draw(await readRecord(this.server, card));
     } catch (problem) {
-      main.replaceChildren(failure(problem, () => this.show()));
+      if (this.shown === shown) main.replaceChildren(failure(problem, () => this.show()));
     }
+  }
+
+  draw(record) {
+    const { claims } = this.access;
+    const view = { isPatient: Boolean(claims.patient), claims, server: this.server, consortium: this.consortium, record, refresh: () => this.show() };
+    const parts = record.isErased ? onScreen(readsPart(view), historyPart(view)) : this.role.parts(view);
+    main.replaceChildren(personPart(view), ...parts.flat(Infinity).filter(Boolean), paperPart(view));
+    main.querySelector('h1').focus();
+    requestAnimationFrame(() => setTimeout(() => performance.mark('record'))); // when it is painted: docs/performance.md
   }
 
   /** A patient has one, or several that are joined. */

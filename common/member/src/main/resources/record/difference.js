@@ -25,7 +25,7 @@ export function differences(before, after) {
  */
 export function story(changes) {
   const latest = new Map();
-  return changes.flatMap((change) => change.entries.map((entry) => {
+  return changes.flatMap((change) => (change.entries ?? []).map((entry) => {
     const name = `${entry.type}/${entry.id}`;
     const before = latest.get(name);
     latest.set(name, entry.resource);

@@ -42,6 +42,6 @@ function open(entry, view) {
     checkEntry(entry, view),
     older,
     el('p', { class: 'buttons' },
-      !view.isPatient && entry.author === view.record.organization && correctMistake(entry, view),
+      !view.isPatient && entry.author === view.record.organization && view.record.isOwn(entry.card) && correctMistake(entry, view),
       button(words.close, () => box.close(), { autofocus: true })));
 }

@@ -1,4 +1,4 @@
-// Every version of every entry, the newest first, with what it changed.
+// Every version of every entry, the newest first, with what it changed; and the erasures.
 
 import { story } from './difference.js';
 import { el } from './element.js';
@@ -6,10 +6,12 @@ import { later, list, part } from './parts.js';
 import { time } from './said.js';
 import { words } from './words.js';
 
+const erasures = ({ changes }) => changes.filter((each) => each.erasure);
+
 /** Read once for a record: it may be long. */
 async function read(view) {
   view.history ??= Promise.all(view.record.cards.map((card) => view.server.ask(`/v1/cards/${card.card}/history`)))
-    .then((answers) => answers.flatMap((answer) => story(answer.changes).map((version) => ({ ...version, card: answer.card })))
+    .then((answers) => answers.flatMap((answer) => [...story(answer.changes), ...erasures(answer)].map((version) => ({ ...version, card: answer.card })))
       .sort((one, other) => (other.at ?? 0) - (one.at ?? 0)));
   return view.history.catch((problem) => {
     view.history = null;
@@ -19,10 +21,17 @@ async function read(view) {
 
 const difference = ({ field, before, after }) => el('li', {}, `${field}: `, el('del', {}, before || words.nothing), ' → ', el('ins', {}, after || words.nothing));
 
-const version = (view) => (each) => [
+/** The name of a change that erases. */
+export const erasureOf = ({ erasure, section }) => (erasure.wholeCard ? words.erasureOfCard : words.erasureOf(words.sections[section]));
+
+const what = (each, view) => [
   el('strong', {}, view.record.title(each)), ' ',
   el('span', {}, each.isNew ? words.added : words.changed),
   each.isNew ? null : el('ul', { class: 'differences' }, each.differences.length ? each.differences.map(difference) : el('li', {}, words.nothingVisible)),
+];
+
+const version = (view) => (each) => [
+  each.erasure ? el('strong', {}, erasureOf(each)) : what(each, view),
   el('small', {}, [view.consortium.name(each.author), each.at && time(each.at)].filter(Boolean).join(', ')),
 ];
 

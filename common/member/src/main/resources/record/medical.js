@@ -10,7 +10,7 @@ import { words } from './words.js';
 const MEDICINES = ['MedicationRequest', 'MedicationStatement'];
 const NEWS = [...MEDICINES, 'Condition', 'Procedure', 'Immunization', 'DiagnosticReport'];
 /** These have a place of their own, or say nothing by themselves. */
-const PLACED = new Set(['Patient', 'AllergyIntolerance', 'Observation', 'Claim', 'ExplanationOfBenefit', 'ClaimResponse', 'PaymentNotice', 'Immunization', 'Condition', 'Provenance', 'Medication', 'Practitioner', 'PractitionerRole', 'Organization', 'Location', ...MEDICINES]);
+const PLACED = new Set(['Patient', 'AllergyIntolerance', 'Observation', 'Claim', 'ExplanationOfBenefit', 'ClaimResponse', 'PaymentNotice', 'Immunization', 'Condition', 'Consent', 'Provenance', 'Medication', 'Practitioner', 'PractitionerRole', 'Organization', 'Location', ...MEDICINES]);
 
 /** Nobody may overlook what stands today. */
 const MOST_TODAY = 100;

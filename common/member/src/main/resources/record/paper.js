@@ -19,7 +19,8 @@ async function code(text) {
 /** The code is drawn when the browser has nothing else to do. */
 export function paperPart(view) {
   const to = address(view.record);
-  const place = el('div', { class: 'code' }, el('small', {}, words.scan), el('small', {}, to));
+  const place = el('div', { class: 'code' }, el('small', {}, words.scan), el('small', {}, to),
+    view.record.cards.map((each) => el('small', { class: 'card-id' }, words.cardId(each.card))));
   (globalThis.requestIdleCallback ?? setTimeout)(async () => place.prepend(await code(to)));
   return el('footer', {}, el('p', { class: 'quiet' }, words.printed(view.consortium.name(view.record.organization))), place);
 }

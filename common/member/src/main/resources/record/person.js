@@ -1,11 +1,12 @@
 // Who this is, and what nobody may overlook: allergies, and whether the record is complete.
 
 import { correctContact } from './change.js';
+import { emergencies } from './consent.js';
 import { el } from './element.js';
 import { name } from './entry.js';
 import { button, quiet } from './parts.js';
 import { checkRecord } from './proof.js';
-import { group } from './record.js';
+import { group, isErased } from './record.js';
 import { caveat, isCurrent, title } from './resource.js';
 import { address, called, day, many } from './said.js';
 import { words } from './words.js';
@@ -30,15 +31,33 @@ export function gaps(codes) {
   return [...group(codes, (code) => (code in words.flags ? code : 'other'))].map(([code, all]) => words.flags[code](all.length));
 }
 
+/** Of these nothing is missing, or a line of its own says what. */
+const TOLD_APART = ['reader-only', 'erased'];
+/** These are as the organizations or the patient want it: no operator can help. */
+const MEANT = ['history-not-shared', 'no-longer-party', 'no-longer-reader'];
+
 /** A red line if a part could be taken for the whole. What broke the ledger's rules is not missing: it never counted. */
 function incomplete(record) {
-  const missing = gaps(record.flags.filter((each) => !each.transaction).map((each) => each.code));
+  const codes = record.flags.filter((each) => !each.transaction && !TOLD_APART.includes(each.code)).map((each) => each.code);
+  const missing = gaps(codes);
   const broken = record.flags.filter((each) => each.transaction).length;
   return [
-    missing.length > 0 && el('p', { class: 'alarm', role: 'alert' }, `${words.notComplete}: ${missing.join('; ')}. ${words.tellOperator}`),
+    missing.length > 0 && el('p', { class: 'alarm', role: 'alert' }, `${words.notComplete}: ${missing.join('; ')}.`, codes.some((code) => !MEANT.includes(code)) && ` ${words.tellOperator}`),
     broken > 0 && el('p', { class: 'notice' }, words.broken(broken)),
   ];
 }
+
+/** "Nothing recorded" must not be believed where something was erased. */
+function erased(record) {
+  const sections = record.cards.filter((card) => !isErased(card)).flatMap((card) => card.flags).filter((each) => each.code === 'erased');
+  return [
+    record.cards.some(isErased) && (record.isErased ? words.erasedRecord : words.erasedCard),
+    sections.length > 0 && words.erasedSections([...new Set(sections.map((each) => words.sections[each.section]))].join(', ')),
+  ].filter(Boolean).map((text) => el('p', { class: 'notice' }, text));
+}
+
+const readsOnly = ({ flags }) => flags.some((each) => each.code === 'reader-only') && !flags.some((each) => each.code === 'no-longer-reader')
+  && el('p', { class: 'notice' }, words.readerOnly);
 
 function undecided(view) {
   const { unconfirmed } = view.record;
@@ -70,7 +89,7 @@ function contact(view, entry) {
     [words.address, many(resource.address).map(address)],
     [words.numbers, view.record.of('Patient').flatMap((each) => each.resource.identifier ?? []).map((each) => [each.type?.text, each.value].filter(Boolean).join(' '))],
   ].map(([what, texts]) => [what, [...new Set(texts)].join('; ')]).filter(([, text]) => text);
-  const writes = !view.isPatient && view.consortium.writes(view.record.organization, 'identity') && view.record.entries.includes(entry);
+  const writes = !view.isPatient && view.consortium.writes(view.record.organization, 'identity') && view.record.entries.includes(entry) && view.record.isOwn(entry.card);
   return el('details', {}, el('summary', {}, words.contact),
     el('dl', {}, said.map(([what, text]) => el('div', {}, el('dt', {}, what), el('dd', {}, text)))),
     writes && button(words.correct, () => correctContact(entry, view)));
@@ -80,9 +99,10 @@ export function personPart(view) {
   const { record } = view;
   const entry = record.patient;
   const patient = entry?.resource ?? {};
-  const heading = called(patient) || words.nameless;
+  const heading = record.isErased ? words.erased : called(patient) || words.nameless;
   return el('section', { class: 'person', 'aria-label': heading }, el('h1', { tabindex: '-1' }, heading),
     record.reads('identity') ? el('p', {}, life(patient)) : quiet(words.identityClosed),
-    incomplete(record), allergies(view), undecided(view), entry && contact(view, entry),
-    record.entries.length > 0 && checkRecord(view), quiet(words.shares(view.consortium.names(record.parties))));
+    emergencies(view), incomplete(record), erased(record), !record.isErased && [readsOnly(record), allergies(view)], undecided(view), entry && contact(view, entry),
+    (record.entries.length > 0 || record.flags.some((each) => each.code === 'erased')) && checkRecord(view),
+    quiet(words.shares(view.consortium.names(record.parties)), record.readers.length > 0 && `. ${words.readByConsent(view.consortium.names(record.readers))}`));
 }

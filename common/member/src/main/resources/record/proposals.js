@@ -3,9 +3,10 @@
 import { reasons } from './change.js';
 import { answerRefusal } from './edit.js';
 import { el } from './element.js';
+import { erasureOf } from './history.js';
 import { button, failure, later, list, part } from './parts.js';
 import { detail } from './resource.js';
-import { time } from './said.js';
+import { day, time } from './said.js';
 import { words } from './words.js';
 
 const where = (entry, view) => {
@@ -43,13 +44,16 @@ export function waitingPart(view) {
 /** What this organization can read of a change. */
 const content = (report, view) => (report.entries?.length
   ? el('ul', { class: 'differences' }, report.entries.map(({ resource }) => el('li', {}, el('strong', {}, view.record.title({ card: report.card, resource })), ' ', detail(resource))))
-  : el('p', { class: 'quiet' }, words.contentClosed));
+  : el('p', { class: 'quiet' }, report.content === 'erased' ? words.contentErased : words.contentClosed));
+
+const erasure = (report, view) => [el('strong', {}, erasureOf(report)),
+  Object.entries(report.erasure.keepUntil ?? {}).map(([who, until]) => el('div', {}, words.mustKeep(view.consortium.name(who), day(until))))];
 
 const lost = (view) => (report) => [
-  content(report, view),
+  report.erasure ? erasure(report, view) : content(report, view),
   el('div', { class: 'state' }, `${words.outcomes[report.outcome?.code] ?? report.outcome?.sentence ?? report.state}`, report.outcome?.why && el('span', { lang: 'en' }, ` (${report.outcome.why})`)),
   report.refusals.length ? reasons(report, view.consortium) : null,
-  !view.isPatient && report.author === view.record.organization && report.entries?.length > 0 && button(words.answer, () => answerRefusal(report, view)),
+  !view.isPatient && report.author === view.record.organization && view.record.isOwn(report.card) && report.entries?.length > 0 && button(words.answer, () => answerRefusal(report, view)),
   el('small', {}, words.recordedBy(view.consortium.name(report.author), report.at && time(report.at))),
 ];
 

@@ -34,9 +34,11 @@ const here = (view) => part(words.reads, later(
   (answers) => readersTable(answers.flatMap((each) => each.reads), (each) => `${each.subject}, ${view.consortium.name(each.organization)}`),
 ));
 
+const holders = (card) => [...card.parties, ...card.readers ?? []];
+
 /** What one organization tells: each answers for itself, so that nobody waits for one that is away. */
 function at(view, organization) {
-  const cards = view.record.cards.filter((each) => each.parties.includes(organization));
+  const cards = view.record.cards.filter((each) => holders(each).includes(organization));
   const ask = (card) => view.server.ask(`/v1/cards/${card.card}/reads/${organization}?limit=${MOST}`);
   const silent = (problem) => {
     throw problem.status === 502 ? Object.assign(problem, { message: words.noAnswer(view.consortium.name(organization)), detail: '' }) : problem;
@@ -49,7 +51,7 @@ function at(view, organization) {
   });
 }
 
-const elsewhere = (view) => part(words.readsElsewhere, ...view.record.parties
+const elsewhere = (view) => part(words.readsElsewhere, ...[...new Set(view.record.cards.flatMap(holders))]
   .filter((each) => each !== view.record.organization)
   .flatMap((each) => [el('h3', {}, view.consortium.name(each)), at(view, each)]));
 

@@ -22,6 +22,9 @@ function newestFirst(entries) {
   return dated.sort(([one], [other]) => (one < other ? 1 : one > other ? -1 : 0)).map(([, entry]) => entry);
 }
 
+/** Who somebody is, is erased only with the whole card. */
+export const isErased = (card) => card.flags.some((flag) => flag.code === 'erased' && flag.section === 'identity');
+
 /** Reads a card and those that are joined with it. */
 export async function readRecord(server, card) {
   const first = await server.ask(`/v1/cards/${card}`);
@@ -40,6 +43,10 @@ export class Record {
     this.cards = cards;
     this.organization = cards[0].organization;
     this.parties = [...new Set(cards.flatMap((each) => each.parties))];
+    /** Who reads it by consent now. */
+    this.readers = [...new Set(cards.flatMap((each) => each.readers ?? []))];
+    /** Whether nothing of this person is left. */
+    this.isErased = !unread && cards.every(isErased);
     this.flags = [...cards.flatMap((each) => each.flags), ...Array(unread).fill({ code: 'card-unread' })];
     const all = (list) => cards.flatMap((card) => Object.entries(card.sections)
       .flatMap(([section, each]) => each[list].map((entry) => ({ ...entry, section, card: card.card }))));
@@ -50,6 +57,11 @@ export class Record {
   }
 
   reads(section) { return this.cards[0].sections[section].readable; }
+
+  /** The cards that this organization can change: a reader by consent or a former party cannot. */
+  get own() { return this.cards.filter((each) => each.parties.includes(this.organization) && !isErased(each)); }
+
+  isOwn(card) { return this.own.some((each) => each.card === card); }
 
   /** Entries of these types that stand, the newest first. */
   of(...types) {

@@ -17,7 +17,7 @@ export class Problem extends Error {
   }
 }
 
-const sleep = (millis) => new Promise((done) => { setTimeout(done, millis); });
+export const sleep = (millis) => new Promise((done) => { setTimeout(done, millis); });
 
 export class Server {
   /** @param access has the token, and is told when it is refused */

@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mistaken, replace } from './change.js';
 import { bills, paid, state } from './claims.js';
+import { effect, grantsConsent } from './consent.js';
 import { differences, story } from './difference.js';
 import { corrected, values } from './edit.js';
+import { cardIn } from './emergency.js';
 import { date, people, searches } from './find.js';
 import { news, rest } from './medical.js';
 import { age, gaps } from './person.js';
@@ -202,4 +204,23 @@ test('a person has the name of today, and what a file has in its own way is show
   assert.equal(called({ name: [{ use: 'maiden', family: 'Old' }, { given: 'Ida', family: 'New' }] }), 'Ida New');
   assert.deepEqual([day('03.05.1973'), said({ value: '1,10', unit: 'mg/dl' })], ['03.05.1973', '1,10 mg/dl']);
   assert.equal(detail({ resourceType: 'MedicationRequest', dosageInstruction: { text: 'at night' } }), 'at night');
+});
+
+test('a Consent says what it does, and only the service says that it is enforced', () => {
+  const actor = [{ reference: { identifier: { system: 'https://countersign.health/organizations', value: 'clinic' } } }];
+  const does = (said, status, end) => effect({ effect: said, resource: { status, provision: { type: 'permit', actor, period: { end } } } }, { names: (ids) => ids.join() });
+  const today = new Date().toISOString().slice(0, 10);
+  assert.equal(does('enforced', 'active', '2031-12-31'), 'clinic may read this record until Dec 31, 2031.');
+  assert.deepEqual([does('recorded-not-enforced', 'inactive'), does('recorded-not-enforced', 'active', '2001')], ['Ended.', 'Ended.']);
+  assert.match(does('recorded-not-enforced', 'active', today), /^Recorded, not enforced/);
+});
+
+test('a patient is offered consents only if her token can write them', () => {
+  const scopes = ['patient/*.read patient/Consent.cu', 'patient/*.cruds', 'patient/*.write', 'patient/*.read', 'patient/Consent.rs', 'patient/Observation.cu', undefined];
+  assert.deepEqual(scopes.map((scope) => grantsConsent({ scope })), [true, true, true, false, false, false, false]);
+});
+
+test('a card is named by its id or by the link on paper', () => {
+  const id = '6f1c2f0e-8a41-4c0b-9d57-3e2a1b7c9f04';
+  assert.deepEqual([` ${id.toUpperCase()} `, `https://records.example/record/?card=${id}`, `${id}0`, 'Miller', ''].map(cardIn), [id, id, undefined, undefined, undefined]);
 });

@@ -23,6 +23,7 @@ public final class RecordPage {
                     "amendment.js",
                     "change.js",
                     "claims.js",
+                    "consent.js",
                     "consortium.js",
                     "difference.js",
                     "edit.js",

@@ -29,6 +29,7 @@ import java.util.TreeSet;
  */
 public final class LocalIssuer {
     static final Duration LIFE = Duration.ofMinutes(10);
+    private static final Set<String> PATIENT_SCOPES = Set.of("patient/*.read", "patient/Consent.cu");
 
     private final String issuer;
     private final IssuerKey key;
@@ -76,10 +77,10 @@ public final class LocalIssuer {
         return sign(claims(audiences, organization, subject, scopes));
     }
 
-    /** The same for somebody who may read her own record and nothing else; named by the id of a Patient. */
+    /** The same for somebody who may only read her own record and write its Consents; named by the id of a Patient. */
     public String issueToPatient(String audience, OrganizationId organization, String patient) {
         Map<String, Object> claims =
-                new HashMap<>(claims(Set.of(audience), organization, patient, Set.of("patient/*.read")));
+                new HashMap<>(claims(Set.of(audience), organization, patient, PATIENT_SCOPES));
         claims.put("patient", patient);
         return sign(claims);
     }

@@ -61,7 +61,7 @@ public final class TokenCommand implements Callable<Integer> {
             description = "Scope of the token. May be repeated. Default: all scopes.")
     private Set<String> scopes = new TreeSet<>(Scopes.ALL);
 
-    @Option(names = "--patient", paramLabel = "ID", description = "Let this Patient read her own record, and no more.")
+    @Option(names = "--patient", paramLabel = "ID", description = "Let this Patient read her record and give consent.")
     private String patient;
 
     @Override
