@@ -12,6 +12,8 @@ import health.countersign.member.answer.ReviewDesk;
 import health.countersign.member.answer.Reviewer;
 import health.countersign.member.answer.TimeDesk;
 import health.countersign.member.cite.ClaimCitations;
+import health.countersign.member.emergency.EmergencyElsewhere;
+import health.countersign.member.erase.ReceiptDesk;
 import health.countersign.member.fhir.CardJoiner;
 import health.countersign.member.fhir.FhirApi;
 import health.countersign.member.fhir.FhirSettings;
@@ -105,6 +107,7 @@ public final class Member {
     private final CatchUp catchUp;
     private final LogEnds logEnds;
     private final KeyDesk keys;
+    private final ReceiptDesk receipts;
     private final Reviewer reviewer;
     private final AmendmentDesk amendments;
     private final Contacts contacts;
@@ -128,7 +131,8 @@ public final class Member {
                 lost);
         this.catchUp = new CatchUp(vertx, work, self.id());
         this.logEnds = new LogEnds(tools.log(), self.document().lanes());
-        this.keys = new KeyDesk(self, new KeyDesk.Tools(vertx, work, tools.log(), arrivals), reviewer);
+        this.receipts = new ReceiptDesk(vertx, self, work, tools.log());
+        this.keys = new KeyDesk(self, new KeyDesk.Tools(vertx, work, tools.log(), arrivals), reviewer, receipts::hear);
         AppliedLanes lanes = new AppliedLanes(work, self.document().lanes());
         this.seals = new SealDesk(self, work, lanes, tools.log());
         this.view = new LedgerView(self, new LedgerView.Tools(vertx, work, tools.ledger(), arrivals), lanes, seals);
@@ -149,7 +153,9 @@ public final class Member {
     }
 
     private MemberApi.Inside insideOfApi(MemberApi.Way way, Sentences sentences) {
-        ReadsElsewhere elsewhere = new ReadsElsewhere(vertx, outbound(), Scopes.READS);
+        MemberApi.Elsewhere elsewhere = new MemberApi.Elsewhere(
+                new ReadsElsewhere(vertx, outbound(), Scopes.READS),
+                new EmergencyElsewhere(vertx, outbound(), Scopes.EMERGENCY));
         return new MemberApi.Inside(
                 self,
                 work,
@@ -196,6 +202,7 @@ public final class Member {
                     joiner.start();
                     keys.start(group + ".keys", () -> catchUp.state() == CatchUp.State.CURRENT);
                     amendments.start();
+                    receipts.start();
                     submitter.start();
                     reminder.start(joined::lanes);
                     return null;
@@ -214,7 +221,8 @@ public final class Member {
     }
 
     private Future<Void> listMissing(Optional<ChangeId> after) {
-        return work.write(session -> new MissingContents(session).listEarlier(after, header -> self.reads(header)))
+        return work.write(session ->
+                        new MissingContents(session).listEarlier(after, header -> self.reads(session, header)))
                 .compose(last -> last.isPresent() ? listMissing(last) : Future.succeededFuture());
     }
 
@@ -256,6 +264,7 @@ public final class Member {
         catchUp.stop();
         repeater.stop();
         joiner.stop();
+        receipts.stop();
         reminder.stop();
         submitter.stop();
         lostOutcomes.stop();
@@ -324,6 +333,7 @@ public final class Member {
         public void lost(TopicLane lane, long from) {
             logEnds.lost(lane, from);
             reminder.lost(lane.lane());
+            receipts.repeat();
         }
     }
 }

@@ -16,8 +16,6 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.ledger.Ed25519;
-import health.countersign.member.answer.EntryFill;
-import health.countersign.member.answer.Handovers;
 import health.countersign.member.answer.LostOutcomes;
 import health.countersign.member.answer.Resources;
 import health.countersign.member.answer.Reviewer;
@@ -32,18 +30,15 @@ import health.countersign.member.review.RuleSettings;
 import health.countersign.member.review.SectionTable;
 import health.countersign.member.review.SharedRules;
 import health.countersign.member.store.Amendments;
-import health.countersign.member.store.Cards;
-import health.countersign.member.store.Changes;
 import health.countersign.member.store.CommittedChange;
 import health.countersign.member.store.Database;
 import health.countersign.member.store.Durability;
 import health.countersign.member.store.Outbox.Parcel;
-import health.countersign.member.store.Proposals;
 import health.countersign.member.store.Session;
 import health.countersign.member.store.StoreSettings;
-import health.countersign.member.store.Touches;
 import health.countersign.member.submit.Author;
 import health.countersign.member.submit.Submission;
+import health.countersign.member.view.Commit;
 import health.countersign.platform.log.EventCodec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -80,10 +75,19 @@ public final class Village implements AutoCloseable {
 
         /** Signs what may refer to something that is nowhere. */
         public ProposalSubmitted signAsItIs(Submission submission) {
-            return signed(write(session -> author.signAsItIs(session, submission)));
+            return signed(write(
+                    session -> author.sign(session, List.of(submission), false).get(0)));
         }
 
-        private static ProposalSubmitted signed(Parcel parcel) {
+        /** Signs changes that stand together. */
+        public List<ProposalSubmitted> signTogether(Submission... together) {
+            return write(session -> author.sign(session, List.of(together), true)).stream()
+                    .map(House::signed)
+                    .toList();
+        }
+
+        /** What a parcel holds. */
+        public static ProposalSubmitted signed(Parcel parcel) {
             return (ProposalSubmitted)
                     EventCodec.decode(parcel.record().array()).get(0);
         }
@@ -215,16 +219,7 @@ public final class Village implements AutoCloseable {
                 .forEach(house -> house.write(session -> {
                     LedgerPosition position = new LedgerPosition(
                             house.self().lane(evidence.header().card()), seq, "ab".repeat(32), seq);
-                    new Changes(session).add(new CommittedChange(evidence, position, PLACE));
-                    new Touches(session).commit(submitted.proposal());
-                    if (evidence.header().opensCard()) {
-                        new Cards(session).open(submitted.proposal());
-                    }
-                    new Proposals(session).committed(evidence.id());
-                    new EntryFill(house.self(), session).fill(evidence.proposal());
-                    evidence.header()
-                            .handover()
-                            .ifPresent(next -> new Handovers(house.self(), session).commit(evidence.header(), next));
+                    new Commit(house.self(), session).apply(new CommittedChange(evidence, position, PLACE), NOW);
                     return null;
                 }));
     }

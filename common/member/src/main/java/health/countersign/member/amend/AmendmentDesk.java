@@ -195,6 +195,8 @@ public final class AmendmentDesk {
             int lane = i;
             Optional<Amendment> next = self.epochs().after(versions.get(lane));
             (lane == 0 && next.isEmpty() ? agreed() : next)
+                    .filter(amendment ->
+                            self.epochs().at(versions.get(lane)).transactions().isSealedBy(self.id()))
                     .filter(amendment -> pace.isDue(lane, amendment.version(), looks))
                     .ifPresent(amendment -> asked.add(
                             log.append(Topic.SEALS, lane, self.id().value(), List.of(new EpochAsked(amendment)))));

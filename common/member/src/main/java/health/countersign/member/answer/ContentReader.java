@@ -27,7 +27,9 @@ public final class ContentReader {
 
     /** Reads the content of a change, as far as this organization may. */
     public Reading read(Header header, Optional<Bytes> ciphertext) {
-        if (!self.reads(header.section()) || (ciphertext.isEmpty() && !self.isAmong(header.parties()))) {
+        if (!self.reads(header.section())
+                || (ciphertext.isEmpty() && !self.reads(header))
+                || self.isErased(session, header)) {
             return new Reading.Closed();
         }
         Optional<SectionKeys> keys = new SectionKeyTable(session)

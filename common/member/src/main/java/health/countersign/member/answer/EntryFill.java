@@ -32,11 +32,25 @@ public final class EntryFill {
     /** Makes those entries of a committed change the card's current ones that no later change has replaced. */
     public void fill(Proposal proposal) {
         Header header = proposal.header();
+        if (header.erasure().isPresent() || self.isErased(session, header)) {
+            return;
+        }
         List<Stored> entries = keys(header)
                 .map(keys -> commit(proposal, entries(proposal), keys))
                 .orElse(List.of());
         if (entries.isEmpty() && self.reads(header)) {
             new MissingContents(session).add(proposal.id(), header.card(), header.section());
+        }
+    }
+
+    /** A committed change is opened to this organization: it is missing, and asked for, unless it is here. */
+    void want(Proposal change) {
+        Header header = change.header();
+        if (self.reads(header.section())
+                && header.erasure().isEmpty()
+                && !self.isErased(session, header)
+                && new Entries(session).of(change.id()).isEmpty()) {
+            new MissingContents(session).add(change.id(), header.card(), header.section());
         }
     }
 

@@ -3,21 +3,19 @@ package health.countersign.member.answer;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
-import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
-import health.countersign.domain.Proposal;
-import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.store.CardReaders;
 import health.countersign.member.store.Cards;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.ContentState;
-import health.countersign.member.store.Entries;
 import health.countersign.member.store.MissingContents;
 import health.countersign.member.store.PartialCards;
 import health.countersign.member.store.PartialCards.Why;
 import health.countersign.member.store.Session;
 import health.countersign.member.store.Touches;
+import java.util.stream.Stream;
 
 /** What it means for this organization that a card gets other parties. */
 public final class Handovers {
@@ -46,11 +44,6 @@ public final class Handovers {
                 .isPresent();
     }
 
-    /** Whether a handover lets an organization read what was written into a section before. */
-    public static boolean opens(Handover handover, Section section, OrganizationId organization) {
-        return handover.parties().contains(organization) && (handover.history() || section == Section.IDENTITY);
-    }
-
     /** A handover is committed: what it opens to this organization is missing, and is asked of the other readers. */
     public void commit(Header header, Handover handover) {
         CardId card = header.card();
@@ -58,9 +51,14 @@ public final class Handovers {
         PartialCards partial = new PartialCards(session);
         if (handover.parties().contains(self.id())) {
             new Changes(session)
-                    .ofCard(card)
-                    .forEach(earlier -> want(earlier.evidence().proposal(), handover));
-            partial.remove(card, Why.NO_LONGER_PARTY);
+                    .ofCard(card).stream()
+                            .map(earlier -> earlier.evidence().proposal())
+                            .filter(earlier -> handover.history()
+                                    || CardReaders.comesWithCard(
+                                            earlier.header().section()))
+                            .forEach(new EntryFill(self, session)::want);
+            Stream.of(Why.NO_LONGER_PARTY, Why.READER_ONLY, Why.NO_LONGER_READER)
+                    .forEach(why -> partial.remove(card, why));
             if (handover.history()) {
                 partial.remove(card, Why.HISTORY_NOT_SHARED);
             } else if (!self.isAmong(header.parties())) {
@@ -76,14 +74,5 @@ public final class Handovers {
         return wasHandedOver(session, card)
                 && new MissingContents(session)
                         .of(card).stream().anyMatch(missing -> missing.why() != ContentState.DAMAGED);
-    }
-
-    private void want(Proposal earlier, Handover handover) {
-        Header header = earlier.header();
-        if (opens(handover, header.section(), self.id())
-                && self.reads(header.section())
-                && new Entries(session).of(earlier.id()).isEmpty()) {
-            new MissingContents(session).add(earlier.id(), header.card(), header.section());
-        }
     }
 }

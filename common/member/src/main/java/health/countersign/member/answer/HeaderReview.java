@@ -15,6 +15,7 @@ import health.countersign.domain.UnsatisfiablePolicyException;
 import health.countersign.ledger.Rules;
 import health.countersign.member.store.Cards;
 import health.countersign.member.store.Changes;
+import health.countersign.member.store.Erasures;
 import health.countersign.member.store.ProposalState;
 import health.countersign.member.store.Proposals;
 import health.countersign.member.store.Session;
@@ -64,6 +65,12 @@ final class HeaderReview {
         }
         if (!rules.check().policies().names(header)) {
             return Optional.of(RefusalReason.POLICY_OTHER);
+        }
+        if (!rules.check().hasAgreedForm(header)) {
+            return Optional.of(RefusalReason.FORM_NOT_AGREED);
+        }
+        if (rules.epoch().allows(Form.ERASURE) && new Erasures(session).cover(header)) {
+            return Optional.of(RefusalReason.SECTION_ERASED);
         }
         boolean entitled = rules.document().writes(header.author(), header.section())
                 && rules.epoch().names(header.parties(), header.author());
@@ -119,7 +126,7 @@ final class HeaderReview {
     }
 
     /** Its author has seen a handover on the ledger that is still open here. */
-    private boolean followsHandover(Header header) {
+    boolean followsHandover(Header header) {
         return header.requires().stream()
                 .flatMap(need -> new Proposals(session).find(need).stream())
                 .filter(need -> !need.state().isFinal() && need.header().card().equals(header.card()))

@@ -1,22 +1,25 @@
 package health.countersign.member.answer;
 
 import health.countersign.domain.CardId;
-import health.countersign.domain.Header;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.store.CardReaders;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.CommittedChange;
 import health.countersign.member.store.Session;
 import health.countersign.member.store.Touches;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** What a party of a card may have of its committed changes: those that name it, and those that a handover opened. */
+/** Who may have which committed changes of a card: those that name it, and those that a handover or consent opened. */
 public final class Heritage {
     private final MemberIdentity self;
     private final Session session;
@@ -30,23 +33,25 @@ public final class Heritage {
 
     /** Whether a committed change is for an organization, if that reads its section. */
     public boolean reaches(Proposal change, OrganizationId organization) {
-        Header header = change.header();
-        if (self.epoch().names(header.parties(), organization)) {
-            return true;
-        }
-        CommittedChange written = new Changes(session).find(change.id()).orElseThrow();
-        return versions(TouchKey.CARD).stream()
-                .filter(later -> later.position().seq() > written.position().seq()
-                        || (later.position().seq() == written.position().seq() && later.place() >= written.place()))
-                .flatMap(later -> later.evidence().header().handover().stream())
-                .anyMatch(handover -> Handovers.opens(handover, header.section(), organization));
+        return self.epoch().names(change.header().parties(), organization)
+                || reached(change.id()).contains(organization);
     }
 
-    /** The committed changes that gave a section keys, the latest first. */
+    /** All for whom a change is, or to whom it was opened since; nobody while it is not committed. */
+    public Set<OrganizationId> reached(ChangeId change) {
+        Set<OrganizationId> reached = new HashSet<>();
+        new Changes(session).find(change).ifPresent(committed -> {
+            reached.addAll(self.epoch().members(committed.evidence().header().parties()));
+            reached.addAll(new CardReaders(session).of(committed));
+        });
+        return reached;
+    }
+
+    /** The committed changes that gave a section keys that are not erased, the latest first. */
     public List<Proposal> keys(Section section) {
         return versions(TouchKey.keys(section)).stream()
                 .map(change -> change.evidence().proposal())
-                .filter(change -> change.header().section() == section)
+                .filter(change -> change.header().section() == section && !self.isErased(session, change.header()))
                 .toList();
     }
 

@@ -10,6 +10,8 @@ import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.SectionKeys;
+import health.countersign.member.store.Erasures;
+import health.countersign.member.store.Proposals;
 import health.countersign.member.store.SectionKeyTable;
 import health.countersign.member.store.Session;
 import java.util.EnumMap;
@@ -55,18 +57,28 @@ final class KeyIntake {
 
     /** Under another index key a change would not collide with what it replaces. */
     private boolean keepsIndex(Header header, SectionKeys brought) {
-        return header.structural(TouchKey.keys(header.section()))
-                .flatMap(Touch::base)
-                .flatMap(base -> new SectionKeyTable(session).of(header.card(), header.section(), base))
-                .map(before -> before.keys().index().equals(brought.index()))
-                .orElse(true);
+        return followsOpenErasure(header)
+                || header.structural(TouchKey.keys(header.section()))
+                        .flatMap(Touch::base)
+                        .flatMap(base -> new SectionKeyTable(session).of(header.card(), header.section(), base))
+                        .map(before -> before.keys().index().equals(brought.index()))
+                        .orElse(true);
+    }
+
+    /** Its author has seen an erasure on the ledger that is still open here. */
+    private boolean followsOpenErasure(Header header) {
+        return header.requires().stream()
+                .flatMap(need -> new Proposals(session).find(need).stream())
+                .anyMatch(need ->
+                        !need.state().isFinal() && need.header().erases().contains(header.section()));
     }
 
     /** Keeps the index keys of other sections that a handover brings, with which this organization can write there. */
     void takeIndexKeys(ProposalSubmitted submitted) {
         Proposal proposal = submitted.proposal();
         own(submitted)
-                .filter(wrap -> wrap.section() != proposal.header().section())
+                .filter(wrap -> wrap.section() != proposal.header().section()
+                        && !new Erasures(session).cover(proposal.header(), wrap.section()))
                 .forEach(wrap -> self.unwrap(wrap)
                         .ifPresent(key -> new SectionKeyTable(session)
                                 .addIndex(wrap.card(), wrap.section(), proposal.id(), Bytes.of(key))));

@@ -88,7 +88,9 @@ public final class ReviewDesk {
     }
 
     private Future<List<Answer>> answer(LanePoll poll) {
-        List<Recorded> records = poll.records();
+        List<Recorded> records = poll.records().stream()
+                .filter(recorded -> recorded.events().stream().anyMatch(this::concerns))
+                .toList();
         Future<List<Answer>> answers = Future.succeededFuture(new ArrayList<>());
         for (int from = 0; from < records.size(); from += PIECE) {
             List<Recorded> piece = records.subList(from, Math.min(from + PIECE, records.size()));
@@ -99,6 +101,12 @@ public final class ReviewDesk {
                     }));
         }
         return answers;
+    }
+
+    /** Proposals for cards of others are not looked at: the ledger says what became of them. */
+    private boolean concerns(Event event) {
+        return !(event instanceof ProposalSubmitted submitted)
+                || self.isConcerned(submitted.proposal().header());
     }
 
     private List<Answer> take(Session session, int lane, List<Recorded> piece) {

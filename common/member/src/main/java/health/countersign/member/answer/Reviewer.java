@@ -97,7 +97,14 @@ public final class Reviewer {
         List<Finding> findings = review.review(header, stored.appended().orElseGet(clock::instant), clock.instant());
         return findings.isEmpty()
                 ? answer(session, stored.proposal(), stored.ciphertext())
-                : say(session, stored.proposal(), Basis.HEADER, new ReviewVerdict(findings, List.of()));
+                : refuse(session, stored.proposal(), review, findings);
+    }
+
+    /** A new party has none of the card's earlier proposals: it judges once its ledger shows the handover. */
+    private Optional<Answer> refuse(Session session, Proposal proposal, HeaderReview review, List<Finding> findings) {
+        return review.followsHandover(proposal.header())
+                ? Optional.empty()
+                : say(session, proposal, Basis.HEADER, new ReviewVerdict(findings, List.of()));
     }
 
     private Optional<Answer> signAgain(Session session, Rules rules, Header header, Answer before) {
@@ -120,17 +127,18 @@ public final class Reviewer {
     private Optional<Answer> takeNew(Session session, ProposalSubmitted submitted, Instant appended) {
         Proposal proposal = submitted.proposal();
         Header header = proposal.header();
-        boolean reader = self.reads(header) || new MissingContents(session).has(proposal.id());
+        boolean erased = self.isErased(session, header);
+        boolean reader = !erased && (self.reads(header) || new MissingContents(session).has(proposal.id()));
         new KeyIntake(self, session).takeIndexKeys(submitted);
         Optional<Bytes> ciphertext = reader ? Optional.of(submitted.ciphertext()) : Optional.empty();
         List<Finding> keys = reader ? new KeyIntake(self, session).take(submitted) : List.of();
         Proposals proposals = new Proposals(session);
-        ContentState content = reader ? ContentState.WAITING : ContentState.CLOSED;
+        ContentState content = erased ? ContentState.ERASED : reader ? ContentState.WAITING : ContentState.CLOSED;
         if (new Changes(session).committed(proposal.id())) {
             proposals.add(proposal, ProposalState.COMMITTED, content, Optional.of(appended), ciphertext);
             new EntryFill(self, session).fill(proposal);
             // Others were quicker. The ledger shows that the header stands; a reader's rules would judge a later card.
-            return !reader && lost.isRecent(self.lane(header.card()), header)
+            return !reader && !erased && lost.isRecent(self.lane(header.card()), header)
                     ? say(session, proposal, Basis.HEADER, new ReviewVerdict(List.of(), List.of()))
                     : Optional.empty();
         }
@@ -141,7 +149,7 @@ public final class Reviewer {
             return Optional.empty();
         }
         if (!findings.isEmpty()) {
-            return say(session, proposal, Basis.HEADER, new ReviewVerdict(findings, List.of()));
+            return refuse(session, proposal, review, findings);
         }
         return keys.isEmpty()
                 ? answer(session, proposal, ciphertext)
@@ -183,6 +191,9 @@ public final class Reviewer {
             return say(session, proposal, Basis.CONTENT, refusal(damaged.reason()));
         }
         Reading.Opened opened = (Reading.Opened) reading;
+        if (!self.isAmong(proposal.header().parties())) {
+            return Optional.empty(); // a reader by consent takes it when it is committed
+        }
         ReviewVerdict verdict = judge(session, proposal, opened);
         if (verdict.approves()) {
             new Entries(session).add(proposal, opened.content());
@@ -222,7 +233,9 @@ public final class Reviewer {
     /** In doubt a change is refused: a rule that breaks on a hostile content must not stop the lane. */
     private ReviewVerdict judge(Session session, Proposal proposal, Reading.Opened opened) {
         try {
-            return new ContentReview(self, book, session, resources).review(proposal.header(), opened);
+            return isConsented(session, proposal, opened)
+                    ? new ContentReview(self, book, session, resources).review(proposal.header(), opened)
+                    : refusal(RefusalReason.CONSENT_MISSING);
         } catch (StoreException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -234,13 +247,27 @@ public final class Reviewer {
         }
     }
 
+    private boolean isConsented(Session session, Proposal proposal, Reading.Opened opened) {
+        if (!self.epoch().allows(Form.CONSENT)) {
+            return true;
+        }
+        Instant here = clock.instant();
+        Instant appended = new Proposals(session)
+                .summary(proposal.id())
+                .flatMap(StoredProposal.Summary::appended)
+                .orElse(here);
+        return new Consents(self, session, proposal.header().card())
+                .allow(proposal, opened.resources(), appended, here);
+    }
+
     private static ReviewVerdict refusal(RefusalReason reason) {
         return new ReviewVerdict(List.of(reason.finding()), List.of());
     }
 
-    /** Signs and keeps the answer, if this organization is another party of the card and has its keys. */
+    /** Signs and keeps the answer, if it is asked and has its keys. Only people approve an erasure. */
     private Optional<Answer> say(Session session, Proposal proposal, Basis basis, ReviewVerdict verdict) {
-        if (!answers(proposal.header())) {
+        if (!answers(proposal.header())
+                || (verdict.approves() && proposal.header().erasure().isPresent())) {
             return Optional.empty();
         }
         Optional<Answer> answer = self.keys(rules(session, proposal.header()).epoch())
@@ -253,7 +280,7 @@ public final class Reviewer {
 
     /** Every other party answers; whose answers decide is for the policy to say. */
     private boolean answers(Header header) {
-        return !header.author().equals(self.id()) && self.isAmong(header.parties());
+        return self.epoch().mayAnswer(header, self.id());
     }
 
     private Answer approval(OrganizationKeys keys, Proposal proposal, Basis basis, List<Finding> remarks) {

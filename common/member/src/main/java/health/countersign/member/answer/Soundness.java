@@ -71,7 +71,7 @@ final class Soundness {
             return wraps.isEmpty();
         }
         Set<Place> wanted = new HashSet<>();
-        for (OrganizationId reader : made.readers(header.section(), header.parties())) {
+        for (OrganizationId reader : made.readers(header.section(), made.addressees(header))) {
             for (Wrap.Purpose purpose : Wrap.Purpose.values()) {
                 wanted.add(new Place(reader, purpose));
             }

@@ -4,6 +4,7 @@ import health.countersign.domain.BatchCondition;
 import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Rejection.RequirementRejected;
+import health.countersign.member.store.Groups;
 import health.countersign.member.store.ProposalState;
 import health.countersign.member.store.Proposals;
 import health.countersign.member.store.Repeats;
@@ -18,7 +19,9 @@ public final class Undecided {
     /** Whether a proposal of this organization ended so and is still to be made again. */
     public static boolean isRepeated(Session session, StoredProposal proposal) {
         return proposal.replacedBy().isEmpty()
-                && new Repeats(session).find(proposal.change()).isPresent()
+                && new Repeats(session)
+                        .find(new Groups(session).last(proposal).change())
+                        .isPresent()
                 && ended(session, proposal);
     }
 

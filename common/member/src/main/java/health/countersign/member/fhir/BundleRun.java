@@ -9,6 +9,7 @@ import health.countersign.member.fhir.BundleRequest.Kind;
 import health.countersign.member.fhir.BundleRequest.Sender;
 import health.countersign.member.fhir.FhirWriter.Patience;
 import health.countersign.member.identity.Work;
+import health.countersign.member.store.Groups;
 import health.countersign.member.store.Once;
 import health.countersign.member.store.Once.MadeException;
 import health.countersign.member.store.Resource;
@@ -110,24 +111,24 @@ final class BundleRun {
         }
     }
 
-    /** All as one change, or nothing. */
+    /** All together, or nothing. */
     private Future<Void> whole(List<List<Integer>> groups) {
         if (groups.isEmpty()) {
             return Future.succeededFuture();
         }
-        List<Integer> all = groups.get(0);
-        if (groups.size() > 1) {
-            return Future.failedFuture(divided(groups.get(1).get(0)).exception());
+        Optional<Problem> divided = Division.of(groups, plan.wishes(), writer.writesGroups());
+        if (divided.isPresent()) {
+            return Future.failedFuture(divided.get().exception());
         }
-        return change(all)
+        return change(groups)
                 .compose(change -> writer.follow(change, sender.until()))
                 .compose(fate -> {
                     if (fate instanceof Fate.Committed committed) {
-                        return written(all, committed.change());
+                        return written(groups.stream().flatMap(List::stream).toList(), committed.change());
                     }
                     if (fate instanceof Fate.Ended ended) {
-                        return Future.failedFuture(
-                                Issue.inBundle(ended.problem(), all).exception());
+                        return Future.failedFuture(Issue.inBundle(ended.problem(), groups.get(ended.part()))
+                                .exception());
                     }
                     undecided = true;
                     ChangeId change = ((Fate.Undecided) fate).change();
@@ -135,13 +136,6 @@ final class BundleRun {
                             .compose(away -> Future.failedFuture(
                                     FhirWriter.late(change, away).exception()));
                 });
-    }
-
-    private static Problem divided(int place) {
-        String text = "A transaction can have up to " + BundleGroups.MOST + " resources of one patient and one section."
-                + " This one exceeds that. Send the Bundle as a batch.";
-        Problem problem = Problem.of(422, "transaction-divided", "Transaction cannot be atomic", text);
-        return Issue.inBundle(problem, List.of(place));
     }
 
     private Future<Void> send(List<List<Integer>> groups) {
@@ -170,14 +164,15 @@ final class BundleRun {
             group.forEach(place -> answers.put(place, withoutCard));
             return Future.succeededFuture();
         }
-        return change(group)
+        return change(List.of(group))
                 .onSuccess(change -> sent.add(new Sent(group, change)))
                 .<Void>mapEmpty()
                 .recover(failure -> refused(group, sent, failure));
     }
 
-    /** The change of these entries: the one that an earlier request made, or a new one. */
-    private Future<ChangeId> change(List<Integer> group) {
+    /** The last of the changes with these entries: the one that an earlier request made, or a new one. */
+    private Future<ChangeId> change(List<List<Integer>> together) {
+        List<Integer> group = together.stream().flatMap(List::stream).toList();
         Claim part = Claim.request(sender.caller(), text(group));
         Claim whole = Claim.request(sender.caller(), bundle.text());
         Map<Claim, Bytes> own = new LinkedHashMap<>(Map.of(part, NOTHING));
@@ -192,7 +187,7 @@ final class BundleRun {
                 .compose(made -> made.isPresent()
                         ? joined(made.get().change())
                         : writer.submit(
-                                        submission(group),
+                                        together.stream().map(this::submission).toList(),
                                         own,
                                         sender.purpose(),
                                         session -> {
@@ -346,13 +341,15 @@ final class BundleRun {
         places.forEach(place -> answers.put(place, ResponseEntries.undecided(change)));
     }
 
-    /** Answers the entries that a committed change holds. */
+    /** Answers the entries that a committed change holds, with its group. */
     private Future<Void> written(List<Integer> places, ChangeId change) {
         return work.read(session -> {
                     Resources resources = new Resources(session);
-                    return resources.changedBy(change).stream()
-                            .map(resource -> Written.of(resources, resource, change))
-                            .collect(Collectors.toMap(Written::entry, written -> written));
+                    return new Groups(session)
+                            .upTo(change).stream()
+                                    .flatMap(part -> resources.changedBy(part).stream()
+                                            .map(resource -> Written.of(resources, resource, part)))
+                                    .collect(Collectors.toMap(Written::entry, written -> written));
                 })
                 .map(all -> {
                     places.forEach(place -> answers.put(place, responses.written(version(place, all), request(place))));

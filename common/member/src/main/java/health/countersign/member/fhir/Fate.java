@@ -8,8 +8,12 @@ sealed interface Fate {
     /** It is on the ledger and in this organization's view. */
     record Committed(ChangeId change) implements Fate {}
 
-    /** It will never be. */
-    record Ended(Problem problem) implements Fate {}
+    /**
+     * It will never be.
+     *
+     * @param part which change of its group the problem is of, from 0
+     */
+    record Ended(Problem problem, int part) implements Fate {}
 
     /** Its author proposes the same again under another id. */
     record Replaced(ChangeId by) implements Fate {}

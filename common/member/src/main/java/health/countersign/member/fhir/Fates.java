@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ChangeId;
 import health.countersign.member.answer.Undecided;
 import health.countersign.member.store.Changes;
+import health.countersign.member.store.Groups;
 import health.countersign.member.store.Proposals;
 import health.countersign.member.store.Session;
 import health.countersign.member.store.StoredProposal;
@@ -38,12 +39,14 @@ final class Fates {
         if (replacement.isPresent()) {
             return new Fate.Replaced(replacement.get());
         }
-        ObjectNode report = reports.of(session, change)
-                .orElseThrow(() -> Problems.notFound().exception())
-                .body();
-        StoredProposal stored = proposal.orElseThrow();
-        return stored.state().isFinal() && !Undecided.isRepeated(session, stored)
-                ? new Fate.Ended(problem(report))
+        StoredProposal stored = proposal.orElseThrow(() -> Problems.notFound().exception());
+        Optional<StoredProposal> cause =
+                new Groups(session).cause(stored).filter(ended -> !Undecided.isRepeated(session, ended));
+        ObjectNode report =
+                reports.of(session, cause.orElse(stored).change()).orElseThrow().body();
+        return cause.isPresent()
+                ? new Fate.Ended(
+                        problem(report), Math.max(0, cause.get().header().placeInGroup()))
                 : new Fate.Undecided(
                         change,
                         report.path("approvals").size()

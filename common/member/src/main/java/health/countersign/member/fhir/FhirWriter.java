@@ -2,6 +2,7 @@ package health.countersign.member.fhir;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Form;
 import health.countersign.member.cite.ClaimCitations;
 import health.countersign.member.http.MemberApi.Way;
 import health.countersign.member.identity.Arrivals;
@@ -61,6 +62,11 @@ final class FhirWriter {
         return self.writes(SectionTable.r4().sectionOf(type));
     }
 
+    /** Whether several changes can stand together. */
+    boolean writesGroups() {
+        return self.epoch().allows(Form.GROUPS);
+    }
+
     /** What is being made for a claim. */
     Future<Optional<Made>> made(Claim claim) {
         Set<ChangeId> done = Set.copyOf(answered);
@@ -72,11 +78,12 @@ final class FhirWriter {
      * Submits a change, unless one of its claims is taken ({@link Once.MadeException}). Does not wait for the log, so
      * that whoever does not wait longer has an answer also while the log is slow or away.
      *
+     * @param together one change, or a group of which the last one is followed
      * @param claims with what is noted with each
      * @param unless fails on the store's writer where the change is not to be made
      */
     Future<ChangeId> submit(
-            Submission submission,
+            List<Submission> together,
             Map<Claim, Bytes> claims,
             Optional<String> purpose,
             Consumer<Session> unless,
@@ -86,10 +93,12 @@ final class FhirWriter {
             ChangeId change = parcel.change();
             unless.accept(session);
             claims.forEach((claim, note) -> claim.take(session, new Made("", change, note), done, clock.millis()));
-            new Repeats(session).add(change, submission.deadline());
+            new Repeats(session).add(change, together.get(0).deadline());
         };
-        return citations
-                .complete(submission, purpose)
+        return Future.all(together.stream()
+                        .map(each -> citations.complete(each, purpose))
+                        .toList())
+                .map(all -> all.<Submission>list())
                 .compose(whole -> submitter.post(
                         whole, keeping, patience.until() - clock.millis(), patience.lookout() - clock.millis()))
                 .map(Parcel::change);

@@ -3,7 +3,9 @@ package health.countersign.member.fhir;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.Section;
 import health.countersign.member.store.PartialCards.Why;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -28,7 +30,17 @@ record Gap(String type, String code, String text) {
                         "The card was handed to this organization without what was written before.";
                     case NO_LONGER_PARTY ->
                         "This organization is a party of the card no longer: newer entries are not here.";
+                    case READER_ONLY, NO_LONGER_READER ->
+                        "No consent lets this organization read the card any more: newer entries are not here.";
                 });
+    }
+
+    static Gap erased(Collection<Section> sections) {
+        return new Gap(
+                "suppressed",
+                "erased",
+                "What was written earlier in these sections is erased: "
+                        + sections.stream().map(Section::wire).collect(Collectors.joining(", ")) + ".");
     }
 
     Issue issue() {

@@ -8,6 +8,8 @@ import health.countersign.member.fhir.ResourceSearch.Found;
 import health.countersign.member.fhir.ResourceSearch.Match;
 import health.countersign.member.review.FhirReference;
 import health.countersign.member.review.SectionTable;
+import health.countersign.member.store.CardReaders;
+import health.countersign.member.store.Erasures;
 import health.countersign.member.store.MissingContents;
 import health.countersign.member.store.OpenEntries;
 import health.countersign.member.store.OpenEntries.Open;
@@ -123,12 +125,17 @@ final class Gaps {
         }
     }
 
-    /** Who the patient is always comes with a card. */
     private void partial(Lack lack, CardId card, Section section) {
         new PartialCards(session)
                 .of(card).stream()
-                        .filter(why -> why != Why.HISTORY_NOT_SHARED || section != Section.IDENTITY)
+                        .filter(why -> why != Why.READER_ONLY
+                                && (why != Why.HISTORY_NOT_SHARED || !CardReaders.comesWithCard(section)))
                         .forEach(lack::partial);
+        new Erasures(session)
+                .of(card).stream()
+                        .map(Erasures.Latest::section)
+                        .filter(section::equals)
+                        .forEach(lack::erased);
     }
 
     /** Also those that ended because nobody decided them in time: their authors may propose them again. */

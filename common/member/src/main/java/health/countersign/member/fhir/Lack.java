@@ -24,7 +24,12 @@ final class Lack {
     private final Map<ContentState, Set<ChangeId>> unreadable = new EnumMap<>(ContentState.class);
     private final Set<ChangeId> undecided = new LinkedHashSet<>();
     private final Set<Section> closed = EnumSet.noneOf(Section.class);
+    private final Set<Section> erased = EnumSet.noneOf(Section.class);
     private final Set<Why> partial = EnumSet.noneOf(Why.class);
+
+    void erased(Section section) {
+        erased.add(section);
+    }
 
     void partial(Why why) {
         partial.add(why);
@@ -62,6 +67,9 @@ final class Lack {
                     "section-closed",
                     "This organization does not read these sections: "
                             + closed.stream().map(Section::wire).collect(Collectors.joining(", ")) + "."));
+        }
+        if (!erased.isEmpty()) {
+            gaps.add(Gap.erased(erased));
         }
         if (horizon.left()) {
             partial.add(Why.NO_LONGER_PARTY);

@@ -115,6 +115,7 @@ final class People {
 
     private List<Person> here(String number) {
         return resources.numbered(PATIENT, number).stream()
+                .filter(patient -> !resources.isReadOnly(patient.card()))
                 .map(patient -> new Person(tree(patient), patient.card(), Optional.of(patient)))
                 .toList();
     }

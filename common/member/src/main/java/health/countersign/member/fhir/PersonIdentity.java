@@ -83,8 +83,11 @@ final class PersonIdentity {
         return card;
     }
 
-    private static Stream<CardId> cards(List<PatientKey> keys, Function<PatientKey, List<CardId>> search) {
-        return keys.stream().flatMap(key -> search.apply(key).stream()).distinct();
+    private Stream<CardId> cards(List<PatientKey> keys, Function<PatientKey, List<CardId>> search) {
+        return keys.stream()
+                .flatMap(key -> search.apply(key).stream())
+                .distinct()
+                .filter(card -> !resources.isReadOnly(card));
     }
 
     private static Set<String> numbers(JsonNode patient) {

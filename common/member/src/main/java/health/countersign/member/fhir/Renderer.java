@@ -10,10 +10,12 @@ import health.countersign.fhir.JsonEdits;
 import health.countersign.member.review.FhirJson;
 import health.countersign.member.review.FhirReference;
 import health.countersign.member.review.FoundReference;
+import health.countersign.member.review.Permit;
 import health.countersign.member.review.Replacement;
 import health.countersign.member.store.Resource;
 import health.countersign.member.store.Resources;
 import health.countersign.member.store.Resources.Content;
+import health.countersign.platform.operations.WallClock;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -76,27 +78,39 @@ final class Renderer {
         if (!resource.name().equals(resource.id())) {
             edits.replace("/id", resource.name());
         }
-        meta(edits, tree.path(META), own(tree.path(META), resource, content));
+        meta(edits, tree.path(META), own(tree, resource, content));
         FoundReference.in(tree).forEach(found -> link(edits, tree, found, links(resource.card())));
         return edits;
     }
 
     /** What this server says of a version. */
-    private ObjectNode own(JsonNode meta, Resource resource, Content content) {
+    private ObjectNode own(JsonNode tree, Resource resource, Content content) {
+        JsonNode meta = tree.path(META);
         ObjectNode own = JsonNodeFactory.instance.objectNode();
         own.put("versionId", content.change().hex());
         own.put("lastUpdated", Instant.ofEpochMilli(content.changed()).toString());
         if (resource.type().equals(CLAIM)) {
             Optional.ofNullable(replaced(resource.card()).get(resource.id()))
-                    .ifPresent(later -> own.putArray("tag")
-                            .addAll(StreamSupport.stream(meta.path("tag").spliterator(), false)
-                                    .toList())
-                            .addObject()
-                            .put("system", STATES)
-                            .put("code", "replaced")
-                            .put("display", "Replaced by " + CLAIM + "/" + named(resource.card(), later)));
+                    .ifPresent(later ->
+                            tag(own, meta, "replaced", "Replaced by " + CLAIM + "/" + named(resource.card(), later)));
+        } else if (resource.type().equals(Permit.TYPE)) {
+            boolean enforced = resources.change(resource).equals(content.change())
+                    && Permit.of(tree, resources.amendment())
+                            .filter(permit -> permit.holds(WallClock.system().instant()))
+                            .isPresent();
+            tag(own, meta, Permit.effect(enforced), enforced ? "Enforced" : "Recorded, not enforced");
         }
         return own;
+    }
+
+    private static void tag(ObjectNode own, JsonNode meta, String code, String display) {
+        own.putArray("tag")
+                .addAll(StreamSupport.stream(meta.path("tag").spliterator(), false)
+                        .toList())
+                .addObject()
+                .put("system", STATES)
+                .put("code", code)
+                .put("display", display);
     }
 
     private String named(CardId card, String claim) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.ledger.Ledger;
 import health.countersign.member.amend.AmendmentDesk;
 import health.countersign.member.cite.ClaimCitations;
+import health.countersign.member.emergency.EmergencyElsewhere;
 import health.countersign.member.identity.Arrivals;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.Work;
@@ -29,16 +30,21 @@ public final class MemberApi {
     private final ProofApi prove;
     private final AmendmentApi amendments;
     private final EpochApi epochs;
+    private final ErasureApi erasures;
+    private final EmergencyApi emergencies;
 
     /** What submissions go through. */
     public record Way(ClaimCitations citations, Submitter submitter) {}
+
+    /** What the services of other organizations are asked. */
+    public record Elsewhere(ReadsElsewhere reads, EmergencyElsewhere emergencies) {}
 
     /** What the endpoints lead to. */
     public record Inside(
             MemberIdentity self,
             Work work,
             Way way,
-            ReadsElsewhere readsElsewhere,
+            Elsewhere elsewhere,
             Arrivals arrivals,
             Ledger ledger,
             InstantSource clock,
@@ -55,11 +61,13 @@ public final class MemberApi {
         this.withdrawal = new WithdrawalApi(self, work, inside.way().submitter(), inside.arrivals(), clock, recorder);
         this.read = new ReadApi(self, work, inside.arrivals(), clock, inside.sentences(), recorder);
         this.trace = new TraceApi(self, work, new ProposalReport(self, inside.sentences()), recorder);
-        this.namelessReads = new NamelessReadsApi(self, work, inside.readsElsewhere(), recorder);
+        this.namelessReads = new NamelessReadsApi(self, work, inside.elsewhere().reads(), recorder);
         this.cite = new CitationApi(self, work, inside.arrivals(), clock, recorder);
         this.prove = new ProofApi(self, work, inside.ledger(), recorder);
         this.amendments = new AmendmentApi(inside, recorder);
         this.epochs = new EpochApi(self, work, inside.amendments());
+        this.erasures = new ErasureApi(inside, recorder);
+        this.emergencies = new EmergencyApi(inside, recorder);
     }
 
     /** The OpenAPI document of all endpoints. */
@@ -89,5 +97,7 @@ public final class MemberApi {
         prove.mount(router);
         amendments.mount(router);
         epochs.mount(router);
+        erasures.mount(router);
+        emergencies.mount(router);
     }
 }

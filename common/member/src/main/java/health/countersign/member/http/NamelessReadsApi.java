@@ -6,6 +6,7 @@ import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.Work;
 import health.countersign.member.reads.NamelessReads;
 import health.countersign.member.reads.ReadsElsewhere;
+import health.countersign.member.store.CardReaders;
 import health.countersign.member.store.EarlierReads;
 import health.countersign.member.store.Session;
 import health.countersign.platform.auth.Caller;
@@ -84,7 +85,10 @@ final class NamelessReadsApi {
 
     /** Whoever takes no part in a card is neither told nor asked about it. */
     private void requireParty(Session session, CardId card, OrganizationId organization) {
-        if (!self.shares(session, card, organization)) {
+        boolean hasRead = self.sees(session, card).isPresent()
+                && self.document().organization(organization).isPresent()
+                && new CardReaders(session).of(card).contains(organization);
+        if (!hasRead && !self.shares(session, card, organization)) {
             throw Problems.notFound().exception();
         }
     }

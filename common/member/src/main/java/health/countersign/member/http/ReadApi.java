@@ -226,7 +226,7 @@ final class ReadApi {
             if (wait) {
                 return arrival.compose(v -> report(change, until));
             }
-            return report.filter(found -> self.isAmong(found.header().parties()))
+            return report.filter(found -> self.isConcerned(found.header()))
                     .map(Future::succeededFuture)
                     .orElseGet(() -> Future.failedFuture(Problems.notFound().exception()));
         });

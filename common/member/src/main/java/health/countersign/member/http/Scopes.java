@@ -14,5 +14,11 @@ public final class Scopes {
     /** To ask who read a patient's card, for her. */
     public static final String READS = "reads:read";
 
+    /** To propose and to approve erasures; no other scope includes it. */
+    public static final String ERASE = "cards:erase";
+
+    /** To have a card opened in an emergency; for services of other organizations. */
+    public static final String EMERGENCY = "emergencies:write";
+
     private Scopes() {}
 }

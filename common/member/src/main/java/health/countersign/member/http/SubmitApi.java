@@ -117,7 +117,7 @@ final class SubmitApi {
         }
     }
 
-    private static Answer accepted(Parcel parcel) {
+    static Answer accepted(Parcel parcel) {
         String location = "/v1/proposals/" + parcel.change().hex();
         JsonObject body = new JsonObject()
                 .put("change", parcel.change().hex())

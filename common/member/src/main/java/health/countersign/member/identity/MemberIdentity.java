@@ -4,6 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.Form;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
@@ -19,6 +20,7 @@ import health.countersign.member.keys.KeyRing;
 import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.store.Amendments;
 import health.countersign.member.store.Cards;
+import health.countersign.member.store.Erasures;
 import health.countersign.member.store.PartialCards;
 import health.countersign.member.store.Session;
 import java.util.Optional;
@@ -127,7 +129,33 @@ public final class MemberIdentity {
 
     /** Whether a change is encrypted for this organization. */
     public boolean reads(Header header) {
-        return isAmong(header.parties()) && reads(header.section());
+        return isAddressed(header)
+                && reads(header.section())
+                && header.erasure().isEmpty();
+    }
+
+    /** The same, unless it is erased. */
+    public boolean reads(Session session, Header header) {
+        return reads(header) && !isErased(session, header);
+    }
+
+    /** Whether the content of a change is erased, or would be. */
+    public boolean isErased(Session session, Header header) {
+        return epoch().allows(Form.ERASURE) && header.erasure().isEmpty() && new Erasures(session).cover(header);
+    }
+
+    /** Whether a change names this organization as a party, or as a reader by consent. */
+    public boolean isAddressed(Header header) {
+        return isAmong(header.parties()) || header.readers().contains(id);
+    }
+
+    /** Whether it names it in any way; all other proposals are left alone. */
+    public boolean isConcerned(Header header) {
+        return isAddressed(header)
+                || header.handover().filter(next -> next.parties().contains(id)).isPresent()
+                || header.erasure()
+                        .filter(erasure -> erasure.others().contains(id))
+                        .isPresent();
     }
 
     public boolean writes(Section section) {
@@ -138,7 +166,7 @@ public final class MemberIdentity {
         return epoch().names(parties, id);
     }
 
-    /** The parties of an open card of which this organization is one, or was. */
+    /** The parties of an open card that this organization reads, or did. */
     public Optional<Parties> sees(Session session, CardId card) {
         return new Cards(session)
                 .parties(card)

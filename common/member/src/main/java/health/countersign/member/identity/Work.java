@@ -57,6 +57,11 @@ public final class Work {
         return Future.fromCompletionStage(database.writePatiently(work), context);
     }
 
+    /** Succeeds when the store's files have nothing left of what was deleted. */
+    public Future<Void> scrub() {
+        return Future.fromCompletionStage(database.scrub(), context);
+    }
+
     /** Succeeds after this time. */
     public Future<Void> after(long millis) {
         Promise<Void> promise = Promise.promise();

@@ -1,6 +1,7 @@
 package health.countersign.member.regain;
 
 import health.countersign.domain.Answer;
+import health.countersign.domain.ErasureReceipt;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.KeysAsked;
 import health.countersign.domain.Event.KeysGiven;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +45,7 @@ public final class KeyDesk {
     private final Tools tools;
     private final EventLog log;
     private final Reviewer reviewer;
+    private final Function<ErasureReceipt, Future<Void>> receipts;
     private final Wants wants;
     private final Map<Place, Long> turns = new HashMap<>();
     private String group;
@@ -52,7 +55,10 @@ public final class KeyDesk {
     private long looks;
     private long timer;
 
-    public KeyDesk(MemberIdentity self, Tools tools, Reviewer reviewer) {
+    /** @param receipts hears those of erasures, which stand in the same topic */
+    public KeyDesk(
+            MemberIdentity self, Tools tools, Reviewer reviewer, Function<ErasureReceipt, Future<Void>> receipts) {
+        this.receipts = receipts;
         this.self = self;
         this.tools = tools;
         this.log = tools.log().aside();
@@ -142,6 +148,8 @@ public final class KeyDesk {
                         .read(session -> new KeyGiver(self, session).turn(asked.request()))
                         .onSuccess(turn -> turn.ifPresent(others -> wait(asked.request(), others)))
                         .mapEmpty();
+            } else if (event instanceof Event.ErasureConfirmed confirmed) {
+                return receipts.apply(confirmed.receipt());
             } else if (event instanceof KeysGiven given) {
                 stopWaiting(Place.of(given));
             }

@@ -13,6 +13,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.domain.Wrap.Purpose;
+import health.countersign.member.answer.Consents;
 import health.countersign.member.answer.Heritage;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.KeyWrapper;
@@ -22,6 +23,7 @@ import health.countersign.member.store.Proposals;
 import health.countersign.member.store.SectionKeyTable;
 import health.countersign.member.store.Session;
 import health.countersign.member.store.StoredProposal;
+import health.countersign.platform.operations.WallClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,14 +50,14 @@ final class KeyGiver {
 
     /**
      * How many others answer before this organization does; nothing if it does not answer, because the request is not
-     * by a reader of the section among the card's parties, or because it is no other reader itself.
+     * by a reader of the section, party or by consent, or because it is no other party that reads it.
      */
     OptionalInt turn(KeyRequest request) {
         List<OrganizationId> readers = new Cards(session)
                 .parties(request.card())
                 .map(parties -> self.epoch().readers(request.section(), parties))
                 .orElse(List.of());
-        if (!isEntitled(request, readers)) {
+        if (!readers.contains(self.id()) || !isEntitled(request, readers)) {
             return OptionalInt.empty();
         }
         List<OrganizationId> others =
@@ -66,13 +68,20 @@ final class KeyGiver {
     }
 
     private boolean isEntitled(KeyRequest request, List<OrganizationId> readers) {
-        return readers.contains(request.reader())
+        return (readers.contains(request.reader()) || hasConsent(request))
                 && request.consortium().equals(self.document().version())
                 && self.document()
                         .organization(request.reader())
                         .filter(reader -> self.signatures()
                                 .verifies(reader.keys().approval(), request.signedBytes(), request.signature()))
                         .isPresent();
+    }
+
+    private boolean hasConsent(KeyRequest request) {
+        return self.document().reads(request.reader(), request.section())
+                && new Consents(self, session, request.card())
+                        .permitted(WallClock.system().instant())
+                        .containsKey(request.reader());
     }
 
     /** The answer to a request that may be answered; nothing if this organization lacks the keys as well. */

@@ -109,14 +109,15 @@ final class KeyTaker {
         return new Changes(session)
                 .find(given.change())
                 .map(change -> change.evidence().proposal())
-                .filter(proposal -> (self.reads(proposal.header()) || new MissingContents(session).has(proposal.id()))
-                        && given.ciphertext()
-                                .digest()
-                                .equals(proposal.header().content().ciphertext())
-                        && new Proposals(session)
-                                .find(proposal.id())
-                                .flatMap(StoredProposal::ciphertext)
-                                .isEmpty());
+                .filter(proposal ->
+                        (self.reads(session, proposal.header()) || new MissingContents(session).has(proposal.id()))
+                                && given.ciphertext()
+                                        .digest()
+                                        .equals(proposal.header().content().ciphertext())
+                                && new Proposals(session)
+                                        .find(proposal.id())
+                                        .flatMap(StoredProposal::ciphertext)
+                                        .isEmpty());
     }
 
     /** As if the log had shown it to a reader. */

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +56,9 @@ public final class SealDesk {
     public Future<Void> handle(LanePoll poll) {
         Future<Void> done = Future.succeededFuture();
         for (Event event : poll.events().toList()) {
-            if (event instanceof BatchDrafted drafted && drafted.batch().lane() == poll.lane()) {
+            if (event instanceof BatchDrafted && !wasEverSealer()) {
+                ledgerTime.sealed(poll.lane());
+            } else if (event instanceof BatchDrafted drafted && drafted.batch().lane() == poll.lane()) {
                 done = done.compose(v -> lanes.judge(poll.lane(), (session, state) -> answer(session, drafted, state)))
                         .compose(answer -> answer.map(this::send)
                                 .orElseGet(() -> work.write(session -> keep(session, drafted))
@@ -64,6 +67,12 @@ public final class SealDesk {
             }
         }
         return done;
+    }
+
+    /** Who was not need not look at drafts, whichever version their lanes are in. */
+    private boolean wasEverSealer() {
+        return LongStream.rangeClosed(1, self.epoch().version())
+                .anyMatch(version -> self.epochs().at(version).transactions().isSealedBy(self.id()));
     }
 
     /** The next batch of a lane came. */
@@ -115,13 +124,14 @@ public final class SealDesk {
         return null;
     }
 
-    /** The seal or the objection; nothing if the draft is not next, or this organization has no keys for it. */
+    /** The seal or the objection; nothing if the draft is not next, or this organization cannot seal it. */
     private Optional<Event> answer(Session session, BatchDrafted drafted, LaneState state) {
         if (drafted.batch().seq() != state.seq() + 1) {
             return Optional.empty();
         }
         Rules rules = self.rulesOf(session, state.version());
-        Optional<OrganizationKeys> own = self.keys(rules.epoch());
+        Optional<OrganizationKeys> own =
+                self.keys(rules.epoch()).filter(keys -> rules.transactions().isSealedBy(self.id()));
         Draft draft;
         try {
             draft = rules.transactions().read(self.consortium(), state.lane(), drafted.transaction());

@@ -13,7 +13,9 @@ public enum ContentState {
     /** It has ciphertext and key, and they do not give what the header commits to. */
     DAMAGED,
     /** The log has not shown it. */
-    UNAVAILABLE;
+    UNAVAILABLE,
+    /** Its holders have agreed to erase it. */
+    ERASED;
 
     private final String wire = name().toLowerCase(Locale.ROOT);
 

@@ -126,6 +126,11 @@ public final class Database implements AutoCloseable {
         return writer.submitPatiently(work);
     }
 
+    /** Done when the store's files have nothing left of rows that were deleted; nothing is written meanwhile. */
+    public CompletableFuture<Void> scrub() {
+        return writer.scrub();
+    }
+
     /** Fails while the store takes no changes: tries it if the last one failed. */
     public CompletableFuture<Void> writable() {
         return writer.isFailing()

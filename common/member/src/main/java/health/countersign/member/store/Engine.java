@@ -39,6 +39,9 @@ interface Engine extends AutoCloseable {
     /** Ends the transaction; of this group nothing shall be there. */
     void undo(Session writer);
 
+    /** Between two transactions: removes from the store's files what deleted rows have left there, as far as it may. */
+    void scrub();
+
     /** Whoever waits for the database gives up; what is not known then stays unknown. */
     void giveUp();
 

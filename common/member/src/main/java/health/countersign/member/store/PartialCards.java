@@ -11,7 +11,11 @@ public final class PartialCards {
         /** The card was handed to this organization without what was written before. */
         HISTORY_NOT_SHARED,
         /** It was handed on, and this organization keeps what was written until then. */
-        NO_LONGER_PARTY;
+        NO_LONGER_PARTY,
+        /** This organization is no party: it reads the card, or has read it, by the patient's consent. */
+        READER_ONLY,
+        /** It has read the card so, and the card has gone on without it. */
+        NO_LONGER_READER;
 
         private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
 

@@ -110,6 +110,11 @@ final class PostgresEngine implements Engine {
     }
 
     @Override
+    public void scrub() {
+        // The files are the server's: only the owner of the schema can have them rewritten.
+    }
+
+    @Override
     public void giveUp() {
         givenUp = true;
     }

@@ -1,5 +1,6 @@
 package health.countersign.member.store;
 
+import health.countersign.domain.Amendment;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -51,6 +52,20 @@ public final class Resources {
                                 .filter(found -> found.meets(criterion))
                                 .toList()))
                 .orElse(List.of());
+    }
+
+    /** Whether this organization has a card without being a party: nothing that it writes belongs there. */
+    public boolean isReadOnly(CardId card) {
+        return new PartialCards(session)
+                .of(card).stream()
+                        .anyMatch(
+                                why -> why == PartialCards.Why.READER_ONLY || why == PartialCards.Why.NO_LONGER_PARTY);
+    }
+
+    /** By which the consortium's latest version came; nothing for the first. */
+    public Optional<Amendment> amendment() {
+        Amendments amendments = new Amendments(session);
+        return amendments.after(amendments.version(0) - 1).stream().findFirst();
     }
 
     /** Entries of other cards that refer to this one. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** One connection, for one thread at a time; statements are prepared once. */
@@ -108,6 +109,24 @@ public final class Session implements AutoCloseable {
             written.add(sql, arguments);
         }
         return rows;
+    }
+
+    /** On the writer: a failure undoes what this part has written, and no more. */
+    public <T> T allOrNothing(Supplier<T> part) {
+        int before = written.size();
+        control("SAVEPOINT part");
+        try {
+            T result = part.get();
+            control("RELEASE part");
+            return result;
+        } catch (StoreException whole) {
+            throw whole;
+        } catch (RuntimeException e) {
+            control("ROLLBACK TO part");
+            control("RELEASE part");
+            written.cut(before);
+            throw e;
+        }
     }
 
     /** Begins or ends a transaction, or a part of one. */

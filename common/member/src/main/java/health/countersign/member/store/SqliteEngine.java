@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -126,6 +127,27 @@ final class SqliteEngine implements Engine {
     @Override
     public void undo(Session session) {
         transaction.undo();
+    }
+
+    /** Free pages, the unused parts of others, the write-ahead log and the journal all keep old bytes. */
+    @Override
+    public void scrub() {
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("PRAGMA temp_store = FILE");
+            statement.execute("VACUUM");
+            try (ResultSet checkpoint = statement.executeQuery("PRAGMA wal_checkpoint(TRUNCATE)")) {
+                if (!checkpoint.next() || checkpoint.getInt(1) != 0) {
+                    throw new StoreAwayException("a reader still uses the write-ahead log", null);
+                }
+            }
+            transaction.begin();
+            journal.cutRest();
+            transaction.keep(true);
+        } catch (SQLException | IOException | StoreException e) {
+            transaction.undo();
+            throw new StoreAwayException("cannot rewrite the store's files", e);
+        }
     }
 
     @Override

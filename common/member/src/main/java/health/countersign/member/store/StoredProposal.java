@@ -55,6 +55,18 @@ public record StoredProposal(
                 || rejection().filter(RequirementRejected.class::isInstance).isPresent();
     }
 
+    /** The change with which it was rejected: one that it requires, or one of its group. */
+    Optional<ChangeId> endedWith() {
+        return rejection()
+                .filter(RequirementRejected.class::isInstance)
+                .map(required -> ((RequirementRejected) required).requirement());
+    }
+
+    /** Whether others were against it. */
+    public boolean isRefused() {
+        return rejection().filter(Refused.class::isInstance).isPresent();
+    }
+
     private Optional<Rejection> rejection() {
         return outcome.filter(ProposalRejected.class::isInstance).map(event -> ((ProposalRejected) event).rejection());
     }

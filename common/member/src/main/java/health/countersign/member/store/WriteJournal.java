@@ -83,6 +83,12 @@ final class WriteJournal implements AutoCloseable {
         end += buffer.capacity();
     }
 
+    /** Removes what earlier commits have left behind the groups that follow the last one. */
+    void cutRest() throws IOException {
+        file.truncate(end);
+        file.force(true);
+    }
+
     private void write(ByteBuffer buffer) throws IOException {
         while (buffer.hasRemaining()) {
             file.write(buffer, end + buffer.position());

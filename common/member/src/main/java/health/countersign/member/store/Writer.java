@@ -35,7 +35,8 @@ final class Writer implements AutoCloseable {
     private enum Need {
         DONE_SOMETIME,
         DURABLE,
-        VISIBLE
+        VISIBLE,
+        SCRUBBED
     }
 
     private static final class Work<T> {
@@ -128,6 +129,11 @@ final class Writer implements AutoCloseable {
     /** The same for work for which nobody waits. */
     <T> CompletableFuture<T> submitPatiently(Function<Session, T> task) {
         return submit(new Work<>(task, Need.DONE_SOMETIME));
+    }
+
+    /** Done when the files have nothing left of what was deleted before. */
+    CompletableFuture<Void> scrub() {
+        return submit(new Work<>(session -> null, Need.SCRUBBED));
     }
 
     /** Whether the last work could not be written. */
@@ -253,7 +259,17 @@ final class Writer implements AutoCloseable {
             return;
         }
         failing = false;
-        group.forEach(Work::tell);
+        group.stream().filter(work -> work.need != Need.SCRUBBED).forEach(Work::tell);
+        group.stream().filter(work -> work.need == Need.SCRUBBED).forEach(this::scrub);
+    }
+
+    private void scrub(Work<?> work) {
+        try {
+            engine.scrub();
+        } catch (RuntimeException e) {
+            work.failure = e;
+        }
+        work.tell();
     }
 
     private void commit(Session session, List<Work<?>> group) {
@@ -265,7 +281,8 @@ final class Writer implements AutoCloseable {
                 engine.undo(session);
                 return;
             }
-            boolean visible = group.isEmpty() || group.stream().anyMatch(work -> work.need == Need.VISIBLE);
+            boolean visible = group.isEmpty()
+                    || group.stream().anyMatch(work -> work.need == Need.VISIBLE || work.need == Need.SCRUBBED);
             hidden = engine.keep(session, visible, this::refuseWaiting);
         } catch (RuntimeException e) {
             engine.undo(session);

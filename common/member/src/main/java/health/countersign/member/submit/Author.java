@@ -8,11 +8,12 @@ import health.countersign.domain.ContentReference;
 import health.countersign.domain.Digest;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.Form;
 import health.countersign.domain.Header;
 import health.countersign.domain.Nonce;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
-import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
@@ -54,12 +55,12 @@ import java.util.stream.Stream;
 /** Turns a submission into a signed proposal, on the store's writer, so that each sees what was signed before. */
 public final class Author {
     private static final byte[] NOTHING = {};
+    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final MemberIdentity self;
     private final Resources resources;
     private final InstantSource clock;
     private final InstantSource log;
-    private final SecureRandom random = new SecureRandom();
 
     public Author(MemberIdentity self, Resources resources, InstantSource clock) {
         this(self, resources, clock, () -> Instant.EPOCH);
@@ -80,17 +81,27 @@ public final class Author {
      * @throws health.countersign.platform.http.ProblemException if it cannot be
      */
     public Parcel sign(Session session, Submission submission) {
-        return sign(session, submission, true);
+        return sign(session, List.of(submission), true).get(0);
     }
 
-    /** The same with whatever the entries refer to that is not there, and perhaps will never be. */
-    public Parcel signAsItIs(Session session, Submission submission) {
-        return sign(session, submission, false);
-    }
-
-    private Parcel sign(Session session, Submission submission, boolean complete) {
+    /**
+     * The same for changes of one card that stand together or not at all, in their order.
+     *
+     * @param complete false for whatever the entries refer to that is not there, and perhaps will never be
+     */
+    public List<Parcel> sign(Session session, List<Submission> together, boolean complete) {
         try {
-            return propose(session, submission, complete);
+            List<Draft> drafts =
+                    together.stream().map(each -> draft(session, each)).toList();
+            List<Digest> group = drafts.size() == 1
+                    ? List.of()
+                    : drafts.stream().map(Draft::commitment).toList();
+            List<Parcel> parcels = new ArrayList<>();
+            for (Draft draft : drafts) {
+                Optional<ChangeId> before = parcels.stream().map(Parcel::change).reduce((earlier, later) -> later);
+                parcels.add(propose(session, draft, group, before, complete));
+            }
+            return parcels;
         } catch (IllegalArgumentException e) {
             throw Problem.of(
                             422,
@@ -102,39 +113,64 @@ public final class Author {
         }
     }
 
-    private Parcel propose(Session session, Submission submission, boolean complete) {
-        Epoch epoch = self.rules(session, self.lane(submission.card())).epoch();
+    /** A content, and its commitment: the headers of a group name those of all. */
+    private record Draft(Submission submission, Content content, Digest commitment) {}
+
+    private Draft draft(Session session, Submission submission) {
+        Set<String> facts = dependencies(session, submission).facts();
+        Content content = Content.of(submission.reason(), submission.entries(), facts, submission.citations());
+        return new Draft(
+                submission,
+                content,
+                ContentLeaves.of(content, submission.resources()).commitment());
+    }
+
+    private Dependencies dependencies(Session session, Submission submission) {
+        return new Dependencies(
+                self, session, StoredCard.forAuthor(self, session, resources, submission.card()), submission);
+    }
+
+    private Parcel propose(
+            Session session, Draft draft, List<Digest> group, Optional<ChangeId> before, boolean complete) {
+        Submission submission = draft.submission();
+        CardId card = submission.card();
+        Epoch epoch = self.rules(session, self.lane(card)).epoch();
         OrganizationKeys own = keys(self, epoch);
         Parties parties = new Entitlement(self, epoch).require(session, submission);
-        Section section = submission.section();
-        StoredCard card = StoredCard.forAuthor(self, session, resources, submission.card());
-        Dependencies dependencies = new Dependencies(self, session, card, submission);
-        Set<String> facts = dependencies.facts();
+        Dependencies dependencies = dependencies(session, submission);
+        Set<String> facts = Set.copyOf(draft.content().facts());
         Set<ChangeId> requires = dependencies.requires(complete);
         dependencies.requireBasesTouched(facts);
+        List<OrganizationId> readers = epoch.allows(Form.CONSENT)
+                ? dependencies.readers(epoch, parties, clock.instant(), requires)
+                : List.of();
         KeyWrapper wrapper = new KeyWrapper(epoch.document().version(), self.id(), own.approval());
-        SectionAccess sections = new SectionAccess(session, epoch, wrapper, submission.card());
-        Access access = sections.to(section, parties);
-        Optional<ChangeId> opening = opening(session, submission.card());
-        Stream.of(opening, access.latest()).flatMap(Optional::stream).forEach(requires::add);
-        Content content = Content.of(submission.reason(), submission.entries(), facts, submission.citations());
-        Header draft = new Header(
+        SectionAccess sections = new SectionAccess(session, epoch, wrapper, card);
+        Access access = sections.to(submission.section(), parties, readers);
+        Optional<ChangeId> opening = opening(session, card);
+        Stream.of(opening, access.latest(), before).flatMap(Optional::stream).forEach(requires::add);
+        Header header = new Header(
                 epoch.document().version(),
-                submission.card(),
-                section,
+                card,
+                submission.section(),
                 self.id(),
                 parties,
                 dependencies.touches(access.keys(), facts, structural(submission, access, opening)),
                 List.copyOf(new TreeSet<>(requires)),
-                ContentLeaves.of(content, submission.resources()).commitment(),
+                draft.commitment(),
                 new ContentReference(Digest.of(NOTHING), access.keys().sectionKeyId()),
-                epoch.document().terms(section).orElseThrow().policy().text(),
+                epoch.document()
+                        .terms(submission.section())
+                        .orElseThrow()
+                        .policy()
+                        .text(),
                 deadline(submission.deadline()),
                 nonce(),
-                submission.handover().map(Additions::of).orElse(Additions.NONE));
+                new Additions(submission.handover(), readers, group, Optional.empty()));
         List<Wrap> wraps = new ArrayList<>(access.wraps());
         submission.handover().ifPresent(handover -> wraps.addAll(sections.indexKeys(parties, handover)));
-        return keep(session, signed(own, draft, content, access.keys(), wraps), content, access.keys());
+        return keep(
+                session, signed(own, header, draft.content(), access.keys(), wraps), draft.content(), access.keys());
     }
 
     private ProposalSubmitted signed(
@@ -146,7 +182,7 @@ public final class Author {
     }
 
     /** With what this organization signs in an epoch; a problem for the caller if it cannot. */
-    static OrganizationKeys keys(MemberIdentity self, Epoch epoch) {
+    public static OrganizationKeys keys(MemberIdentity self, Epoch epoch) {
         if (epoch.document().organization(self.id()).isEmpty()) {
             throw Problems.forbidden(self.id() + " is not a member of the consortium.")
                     .exception();
@@ -220,9 +256,10 @@ public final class Author {
         return touches;
     }
 
-    private Nonce nonce() {
+    /** A new one, for a header. */
+    public static Nonce nonce() {
         byte[] bytes = new byte[16];
-        random.nextBytes(bytes);
+        RANDOM.nextBytes(bytes);
         return Nonce.of(bytes);
     }
 }

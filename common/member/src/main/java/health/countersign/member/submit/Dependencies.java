@@ -1,11 +1,15 @@
 package health.countersign.member.submit;
 
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Form;
 import health.countersign.domain.LeafField;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.answer.Consents;
 import health.countersign.member.answer.StoredCard;
 import health.countersign.member.content.Content;
 import health.countersign.member.identity.MemberIdentity;
@@ -17,11 +21,13 @@ import health.countersign.member.review.FoundReference;
 import health.countersign.member.review.SectionTable;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.Entries.Stored;
+import health.countersign.member.store.Erasures;
 import health.countersign.member.store.Proposals;
 import health.countersign.member.store.Session;
 import health.countersign.member.store.StoredProposal;
 import health.countersign.member.store.Touches;
 import health.countersign.platform.http.Problem;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -91,8 +97,27 @@ final class Dependencies {
         }
         needed.removeIf(new Changes(session)::committed);
         needed.addAll(submission.requires());
+        if (self.epoch().allows(Form.ERASURE)) {
+            new Erasures(session).of(submission.card()).forEach(erasure -> needed.add(erasure.change()));
+        }
         submission.citations().forEach(citation -> needed.add(citation.change()));
         return needed;
+    }
+
+    /**
+     * Who reads it by consent, ascending.
+     *
+     * @param requires gets the changes that wrote these Consents
+     */
+    List<OrganizationId> readers(Epoch epoch, Parties parties, Instant now, Set<ChangeId> requires) {
+        Consents consents = new Consents(self, session, submission.card());
+        Map<OrganizationId, ChangeId> permitted = consents.permitted(now);
+        SortedSet<OrganizationId> readers = new TreeSet<>(permitted.keySet());
+        readers.addAll(consents.given(submission.resources(), now));
+        readers.removeIf(
+                reader -> epoch.names(parties, reader) || !epoch.members().contains(reader));
+        readers.stream().filter(permitted::containsKey).map(permitted::get).forEach(requires::add);
+        return List.copyOf(readers);
     }
 
     private void require(FoundReference found, String pointer, Set<ChangeId> needed, boolean complete) {

@@ -9,6 +9,7 @@ import health.countersign.domain.Section;
 import health.countersign.domain.UnsatisfiablePolicyException;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.store.Cards;
+import health.countersign.member.store.Erasures;
 import health.countersign.member.store.Session;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
@@ -16,7 +17,7 @@ import health.countersign.platform.http.Problems;
 import java.util.List;
 
 /** Whether this organization may propose a change, and others could approve it. */
-final class Entitlement {
+public final class Entitlement {
     private final MemberIdentity self;
     private final Epoch epoch;
 
@@ -35,9 +36,9 @@ final class Entitlement {
                 ? opening(submission, submission.opens().get())
                 : new Cards(session).partiesSoon(submission.card()).orElseThrow(NotYetException::card);
         Section section = submission.section();
-        if (!epoch.document().writes(self.id(), section) || !epoch.names(parties, self.id())) {
-            throw Problems.forbidden(self.id() + " may not write section " + section + " of this card.")
-                    .exception();
+        requireWriter(self, epoch, section, parties);
+        if (epoch.allows(Form.ERASURE)) {
+            requireNotErased(session, submission.card());
         }
         try {
             epoch.resolve(section, parties, self.id());
@@ -47,6 +48,34 @@ final class Entitlement {
         }
         submission.handover().ifPresent(handover -> require(session, submission.card(), handover));
         return parties;
+    }
+
+    /** Refuses what the consortium has not switched on. */
+    public static void require(Epoch epoch, Form form) {
+        if (!epoch.allows(form)) {
+            throw Problem.of(
+                            422,
+                            "amendment-missing",
+                            "Not switched on",
+                            "This is possible once the consortium has made its first amendment.")
+                    .exception();
+        }
+    }
+
+    /** Refuses an organization that is no party, or has no role that writes the section. */
+    public static void requireWriter(MemberIdentity self, Epoch epoch, Section section, Parties parties) {
+        if (!epoch.document().writes(self.id(), section) || !epoch.names(parties, self.id())) {
+            throw Problems.forbidden(self.id() + " may not write section " + section + " of this card.")
+                    .exception();
+        }
+    }
+
+    /** Refuses a card that is erased as a whole. */
+    public static void requireNotErased(Session session, CardId card) {
+        if (new Erasures(session).of(card).stream().anyMatch(Erasures.Latest::wholeCard)) {
+            throw Problem.of(410, "card-erased", "Card erased", "The card is erased. Open a new one.")
+                    .exception();
+        }
     }
 
     private Parties opening(Submission submission, Parties parties) {
@@ -59,7 +88,7 @@ final class Entitlement {
                             "The first change must have entries of section identity, and all parties must be members.")
                     .exception();
         }
-        return parties.equals(Parties.ALL) ? epoch.everybody() : parties;
+        return parties.equals(Parties.ALL) ? UsualParties.of(epoch, self.id(), submission.resources()) : parties;
     }
 
     private void require(Session session, CardId card, Handover handover) {

@@ -2,7 +2,6 @@ package health.countersign.member.submit;
 
 import health.countersign.domain.ChangeId;
 import health.countersign.member.identity.Work;
-import health.countersign.member.store.Outbox.Parcel;
 import health.countersign.member.store.Repeats;
 import health.countersign.member.store.Repeats.Ended;
 import health.countersign.member.store.Session;
@@ -10,7 +9,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,9 +87,9 @@ public final class Repeater {
         return doubled.compareTo(longest) < 0 ? doubled : longest;
     }
 
-    private Future<Void> repeat(ChangeId change) {
+    private Future<?> repeat(ChangeId change) {
         return work.write(session -> resubmitter.resubmitLater(session, change))
-                .compose(
-                        (Optional<Parcel> parcel) -> parcel.map(submitter::send).orElseGet(Future::succeededFuture));
+                .compose(parcels ->
+                        Future.join(parcels.stream().map(submitter::send).toList()));
     }
 }

@@ -7,6 +7,7 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.answer.Consents;
 import health.countersign.member.answer.ContentReader;
 import health.countersign.member.answer.Handovers;
 import health.countersign.member.answer.Reading;
@@ -14,6 +15,7 @@ import health.countersign.member.answer.Undecided;
 import health.countersign.member.content.Content;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.store.Answers;
+import health.countersign.member.store.Groups;
 import health.countersign.member.store.Outbox.Parcel;
 import health.countersign.member.store.ProposalState;
 import health.countersign.member.store.Proposals;
@@ -25,6 +27,7 @@ import health.countersign.platform.http.ProblemException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +35,7 @@ import java.util.Set;
 /**
  * Proposes the same content again where a proposal of this organization ended and nobody was against it. Either it
  * expired, or what it requires did; or two organizations gave a section its first keys at once, and it came too late
- * with its own; or an epoch or a handover came first.
+ * with its own; or an epoch, a handover or the end of a consent came first. A group is proposed again as a whole.
  */
 public final class Resubmitter {
     private final MemberIdentity self;
@@ -46,47 +49,76 @@ public final class Resubmitter {
     }
 
     /**
-     * The proposal that takes the place of one that just ended; what it requires is there, or is not needed. One that
+     * What takes the place of a proposal that just ended; what it requires is there, or is not needed. One that
      * expires again and again is left for later: what is wrong, such as a clock, may be wrong for long.
      */
-    public Optional<Parcel> resubmit(Session session, ChangeId change) {
+    public List<Parcel> resubmit(Session session, ChangeId change) {
         return ended(session, change)
-                .filter(stored -> lostItsKeys(session, stored)
-                        || isOvertaken(session, stored)
-                        || (stored.state() == ProposalState.EXPIRED && new Repeats(session).isFirst(change)))
-                .flatMap(stored -> again(session, stored));
+                .filter(ended -> cameTooLate(session, ended.cause())
+                        || (ended.cause().state() == ProposalState.EXPIRED
+                                && new Repeats(session).isFirst(ended.last())))
+                .map(ended -> again(session, ended))
+                .orElse(List.of());
     }
 
     /** The same some time later, when others have proposed again what this one requires. */
-    public Optional<Parcel> resubmitLater(Session session, ChangeId change) {
-        Optional<StoredProposal> ended = ended(session, change)
-                .filter(stored -> new Repeats(session).find(change).isPresent())
-                .filter(stored -> Undecided.ended(session, stored)
-                        || lostItsKeys(session, stored)
-                        || isOvertaken(session, stored));
-        if (ended.isEmpty()) {
+    public List<Parcel> resubmitLater(Session session, ChangeId change) {
+        Optional<Ended> ended = ended(session, change)
+                .filter(all -> new Repeats(session).find(change).isPresent())
+                .filter(all -> Undecided.ended(session, all.cause()) || cameTooLate(session, all.cause()));
+        boolean partlyOpen = new Proposals(session)
+                .find(change)
+                .filter(stored -> new Groups(session).cause(stored).isEmpty())
+                .isPresent();
+        if (ended.isEmpty() && !partlyOpen) {
             new Repeats(session).remove(change);
         }
-        return ended.flatMap(stored -> again(session, stored));
+        return ended.map(all -> again(session, all)).orElse(List.of());
+    }
+
+    /**
+     * A proposal that has ended, or a whole group.
+     *
+     * @param cause the one with which the others ended
+     */
+    private record Ended(List<StoredProposal> all, StoredProposal cause) {
+
+        ChangeId last() {
+            return all.get(all.size() - 1).change();
+        }
     }
 
     /** Its author's answer to a proposal is that it withdraws it. */
-    private Optional<StoredProposal> ended(Session session, ChangeId change) {
+    private Optional<Ended> ended(Session session, ChangeId change) {
+        Groups groups = new Groups(session);
         return new Proposals(session)
                 .find(change)
-                .filter(stored -> stored.header().author().equals(self.id())
-                        && stored.replacedBy().isEmpty()
-                        && new Proposals(session).isMadeHere(change)
-                        && new Answers(session).own(change).isEmpty());
+                .filter(stored -> stored.header().author().equals(self.id()))
+                .flatMap(stored -> groups.cause(stored).map(cause -> new Ended(groups.of(stored), cause)))
+                .filter(ended -> ended.all().stream()
+                        .allMatch(stored -> stored.replacedBy().isEmpty()
+                                && new Proposals(session).isMadeHere(stored.change())
+                                && new Answers(session).own(stored.change()).isEmpty()));
     }
 
-    private Optional<Parcel> again(Session session, StoredProposal stored) {
-        Optional<Parcel> parcel = submission(session, stored).flatMap(submission -> sign(session, stored, submission));
-        parcel.ifPresent(sent -> {
-            new Repeats(session).replace(stored.change(), sent.change());
-            new Proposals(session).replacedBy(stored.change(), sent.change());
-        });
-        return parcel;
+    private List<Parcel> again(Session session, Ended ended) {
+        List<Submission> together = ended.all().stream()
+                .flatMap(stored -> submission(session, stored, ended.last()).stream())
+                .toList();
+        List<Parcel> parcels = together.size() == ended.all().size() ? sign(session, ended, together) : List.of();
+        for (int place = 0; place < parcels.size(); place++) {
+            ChangeId before = ended.all().get(place).change();
+            new Repeats(session).replace(before, parcels.get(place).change());
+            new Proposals(session).replacedBy(before, parcels.get(place).change());
+        }
+        return parcels;
+    }
+
+    private boolean cameTooLate(Session session, StoredProposal stored) {
+        Header header = stored.header();
+        return lostItsKeys(session, stored)
+                || isOvertaken(session, stored)
+                || (stored.isRefused() && new Consents(self, session, header.card()).overtook(header, clock.instant()));
     }
 
     /** What somebody refused, or what lost against another change, stays ended whatever comes later. */
@@ -128,9 +160,9 @@ public final class Resubmitter {
                 .isPresent();
     }
 
-    private Optional<Submission> submission(Session session, StoredProposal stored) {
+    private Optional<Submission> submission(Session session, StoredProposal stored, ChangeId last) {
         Header header = stored.header();
-        Optional<Duration> repeated = new Repeats(session).find(stored.change());
+        Optional<Duration> repeated = new Repeats(session).find(last);
         Duration answers = repeated.orElseGet(() -> left(header));
         Reading reading = new ContentReader(self, session).read(header, stored.ciphertext());
         if (answers.isNegative() || answers.isZero() || !(reading instanceof Reading.Opened opened)) {
@@ -139,7 +171,7 @@ public final class Resubmitter {
         Optional<Map<String, Optional<ChangeId>>> bases = new StandingBases(session, header).of(opened);
         // Whoever handed the card over first has said who its parties are.
         if (bases.isEmpty() || (header.handover().isPresent() && Handovers.overtook(session, header))) {
-            new Repeats(session).remove(stored.change());
+            new Repeats(session).remove(last);
             return Optional.empty();
         }
         Content content = opened.content();
@@ -187,18 +219,19 @@ public final class Resubmitter {
         return requires;
     }
 
-    private Optional<Parcel> sign(Session session, StoredProposal stored, Submission submission) {
+    /** Of a group nothing is kept unless all of it can be signed. */
+    private List<Parcel> sign(Session session, Ended ended, List<Submission> together) {
         try {
-            return Optional.of(author.sign(session, submission));
+            return session.allOrNothing(() -> author.sign(session, together, true));
         } catch (NotYetException mayCome) {
             // What it needs ended, and says why; if it is to be repeated, it is tried again. Or it never was there.
             boolean neverWas = mayCome.problem().isEmpty()
-                    && submission.requires().size()
-                            == stored.header().requires().size();
-            return neverWas ? Optional.of(author.signAsItIs(session, submission)) : Optional.empty();
+                    && together.get(0).requires().size()
+                            == ended.all().get(0).header().requires().size();
+            return neverWas ? author.sign(session, together, false) : List.of();
         } catch (ProblemException cannotBe) {
-            new Repeats(session).remove(stored.change());
-            return Optional.empty();
+            new Repeats(session).remove(ended.last());
+            return List.of();
         }
     }
 }

@@ -4,8 +4,10 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.Form;
 import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
@@ -13,7 +15,9 @@ import health.countersign.domain.Wrap;
 import health.countersign.member.keys.KeyWrapper;
 import health.countersign.member.keys.SectionKeys;
 import health.countersign.member.keys.SectionStart;
+import health.countersign.member.store.CardReaders;
 import health.countersign.member.store.Changes;
+import health.countersign.member.store.Erasures;
 import health.countersign.member.store.Proposals;
 import health.countersign.member.store.SectionKeyTable;
 import health.countersign.member.store.Session;
@@ -23,10 +27,11 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Finds the keys under which a change is encrypted. A section gets a new key with its first change after its readers or
- * their keys have changed: so who has left, or has stolen a key, reads nothing later, and who has come nothing earlier.
+ * Finds the keys under which a change is encrypted. A section gets a new key with its first change after its readers or their keys have changed: so who has left, or has stolen a key, reads nothing later, and who has come nothing
+ * earlier. So it does after its keys were opened to somebody who has left since, and after an erasure.
  */
 final class SectionAccess {
     private final Session session;
@@ -53,8 +58,12 @@ final class SectionAccess {
         }
     }
 
-    /** @throws NotYetException if the section has keys that have not come here */
-    Access to(Section section, Parties parties) {
+    /**
+     * @param readers by consent
+     * @throws NotYetException if the section has keys that have not come here
+     */
+    Access to(Section section, Parties parties, List<OrganizationId> readers) {
+        Parties addressees = epoch.widened(parties, readers);
         Optional<ChangeId> latest = new Touches(session)
                 .latest(
                         card,
@@ -62,13 +71,15 @@ final class SectionAccess {
                         open -> mayBring(open, section, parties));
         Optional<SectionKeys> keys = latest.flatMap(change -> new SectionKeyTable(session).of(card, section, change))
                 .map(SectionKeyTable.Brought::keys);
-        if (latest.isPresent() && fit(latest.get(), section, parties)) {
+        Optional<ChangeId> standing =
+                latest.filter(change -> !epoch.allows(Form.ERASURE) || !new Erasures(session).cover(header(change)));
+        if (standing.isPresent() && fit(standing.get(), section, addressees)) {
             return new Access(keys.orElseThrow(NotYetException::card), List.of(), latest);
         }
-        Optional<Bytes> index = latest.map(started -> keys.map(SectionKeys::index)
+        Optional<Bytes> index = standing.map(started -> keys.map(SectionKeys::index)
                 .or(() -> new SectionKeyTable(session).index(card, section))
                 .orElseThrow(NotYetException::card));
-        SectionStart fresh = SectionStart.make(epoch, card, section, parties, author, index);
+        SectionStart fresh = SectionStart.make(epoch, card, section, addressees, author, index);
         return new Access(fresh.keys(), fresh.wraps(), latest);
     }
 
@@ -86,17 +97,28 @@ final class SectionAccess {
     }
 
     /** Whether the keys that a change brought went to those who read the section today, and to nobody else. */
-    private boolean fit(ChangeId bringing, Section section, Parties parties) {
+    private boolean fit(ChangeId bringing, Section section, Parties addressees) {
         if (epoch.version() == 1) {
             return true;
         }
-        Header header = new Changes(session)
-                .find(bringing)
-                .map(committed -> committed.evidence().header())
-                .or(() -> new Proposals(session).find(bringing).map(StoredProposal::header))
-                .orElseThrow(NotYetException::card);
+        Header header = header(bringing);
         Epoch made = epoch.at(header.consortium()).orElseThrow(NotYetException::card);
-        return made.audience(section, header.parties()).equals(epoch.audience(section, parties));
+        return made.audience(section, made.addressees(header)).equals(epoch.audience(section, addressees))
+                && epoch.members(addressees)
+                        .containsAll(new Changes(session)
+                                .find(bringing)
+                                .map(new CardReaders(session)::of)
+                                .orElse(Set.of()));
+    }
+
+    private Header header(ChangeId change) {
+        return new Proposals(session)
+                .find(change)
+                .map(StoredProposal::header)
+                .or(() -> new Changes(session)
+                        .find(change)
+                        .map(committed -> committed.evidence().header()))
+                .orElseThrow(NotYetException::card);
     }
 
     /** The index keys of the other sections, for who becomes a reader by a handover: without them it cannot write. */

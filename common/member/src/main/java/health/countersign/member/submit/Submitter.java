@@ -1,13 +1,15 @@
 package health.countersign.member.submit;
 
+import health.countersign.domain.Answer;
+import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.Header;
 import health.countersign.domain.Section;
 import health.countersign.member.identity.Arrivals;
 import health.countersign.member.identity.Work;
 import health.countersign.member.store.Outbox;
 import health.countersign.member.store.Outbox.Parcel;
 import health.countersign.member.store.Session;
+import health.countersign.member.store.StoredProposal;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
@@ -69,7 +71,8 @@ public final class Submitter {
      */
     public Future<Parcel> submit(Submission submission, BiConsumer<Session, Parcel> also) {
         return limit.admit(submission.section())
-                ? signAdmitted(submission, also, PATIENCE_MILLIS)
+                ? signAdmitted(List.of(submission), also, PATIENCE_MILLIS)
+                        .map(parcels -> parcels.get(0))
                         .compose(parcel -> send(parcel).map(parcel))
                 : Future.failedFuture(tooMany().exception());
     }
@@ -78,28 +81,37 @@ public final class Submitter {
      * The same for callers who wait for the outcome anyway: it succeeds when the proposal is signed and kept, and
      * reaches the log sooner or later. What would wait for too long is signed later.
      *
+     * @param together one change, or a group; then {@code also} and the result are of its last change
      * @param patience for how many milliseconds; then it is refused
      * @param lookout for how many milliseconds what the entries refer to may still come
      */
-    public Future<Parcel> post(Submission submission, BiConsumer<Session, Parcel> also, long patience, long lookout) {
-        if (limit.admitPatient(submission.section())) {
-            return signAdmitted(submission, also, lookout).onSuccess(this::send);
+    public Future<Parcel> post(
+            List<Submission> together, BiConsumer<Session, Parcel> also, long patience, long lookout) {
+        if (limit.admitPatient(last(together).section())) {
+            return signAdmitted(together, also, lookout)
+                    .onSuccess(parcels -> parcels.forEach(this::send))
+                    .map(Submitter::last);
         }
         return arrivals.patience(patience) > 0
-                ? vertx.timer(ROOM_MILLIS).compose(v -> post(submission, also, patience - ROOM_MILLIS, lookout))
+                ? vertx.timer(ROOM_MILLIS).compose(v -> post(together, also, patience - ROOM_MILLIS, lookout))
                 : Future.failedFuture(tooMany().exception());
     }
 
     /** The same with the patience of somebody who does not say. */
     public Future<Parcel> post(Submission submission, BiConsumer<Session, Parcel> also) {
-        return post(submission, also, PATIENCE_MILLIS, PATIENCE_MILLIS);
+        return post(List.of(submission), also, PATIENCE_MILLIS, PATIENCE_MILLIS);
     }
 
-    private Future<Parcel> signAdmitted(Submission submission, BiConsumer<Session, Parcel> also, long lookout) {
-        Section section = submission.section();
-        return sign(submission, also, Math.max(1, lookout))
-                .onSuccess(parcel -> limit.signed(section, parcel.change()))
+    private Future<List<Parcel>> signAdmitted(
+            List<Submission> together, BiConsumer<Session, Parcel> also, long lookout) {
+        Section section = last(together).section();
+        return sign(together, also, Math.max(1, lookout))
+                .onSuccess(parcels -> limit.signed(section, last(parcels).change()))
                 .onFailure(failure -> limit.refused(section));
+    }
+
+    private static <T> T last(List<T> all) {
+        return all.get(all.size() - 1);
     }
 
     private static Problem tooMany() {
@@ -124,44 +136,46 @@ public final class Submitter {
      */
     public Future<ChangeId> withdraw(ChangeId change) {
         return work.write(session -> author.withdraw(session, change)).compose(withdrawn -> {
-            Header header = withdrawn.proposal().header();
-            return log.append(
-                            Topic.ANSWERS,
-                            author.lane(header.card()),
-                            header.author().value(),
-                            List.of(withdrawn.refusal().event()))
-                    .map(withdrawn.proposal().change());
+            StoredProposal proposal = withdrawn.proposal();
+            return send(withdrawn.refusal(), proposal.header().card()).map(proposal.change());
         });
+    }
+
+    /** Sends an answer that people gave and that is kept; succeeds when the log has it. */
+    public Future<Void> send(Answer answer, CardId card) {
+        return log.append(
+                        Topic.ANSWERS, author.lane(card), answer.organization().value(), List.of(answer.event()))
+                .mapEmpty();
     }
 
     /**
      * Tries again whenever something comes for the card, until it can be signed or the patience is over. What the
      * entries refer to is then taken to be elsewhere.
      */
-    private Future<Parcel> sign(Submission submission, BiConsumer<Session, Parcel> also, long patience) {
+    private Future<List<Parcel>> sign(List<Submission> together, BiConsumer<Session, Parcel> also, long patience) {
         long begin = System.nanoTime();
-        Future<Void> arrival = arrivals.next(submission.card(), patience);
-        return keep(session -> author.sign(session, submission), also).recover(failure -> {
+        Future<Void> arrival = arrivals.next(last(together).card(), patience);
+        return keep(session -> author.sign(session, together, true), also).recover(failure -> {
             if (!(failure instanceof NotYetException notYet)) {
                 return Future.failedFuture(failure);
             }
             return arrival.compose(v -> {
                 long left = patience - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
                 if (left > 0) {
-                    return sign(submission, also, left);
+                    return sign(together, also, left);
                 }
                 return notYet.problem()
-                        .map(problem -> Future.<Parcel>failedFuture(problem.exception()))
-                        .orElseGet(() -> keep(session -> author.signAsItIs(session, submission), also));
+                        .map(problem -> Future.<List<Parcel>>failedFuture(problem.exception()))
+                        .orElseGet(() -> keep(session -> author.sign(session, together, false), also));
             });
         });
     }
 
-    private Future<Parcel> keep(Function<Session, Parcel> signing, BiConsumer<Session, Parcel> also) {
+    private Future<List<Parcel>> keep(Function<Session, List<Parcel>> signing, BiConsumer<Session, Parcel> also) {
         return work.write(session -> {
-            Parcel parcel = signing.apply(session);
-            also.accept(session, parcel);
-            return parcel;
+            List<Parcel> parcels = signing.apply(session);
+            also.accept(session, last(parcels));
+            return parcels;
         });
     }
 

@@ -11,13 +11,17 @@ import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
+import health.countersign.member.answer.Consents;
 import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.review.FhirJson;
+import health.countersign.member.review.Permit;
 import health.countersign.member.review.Replacement;
 import health.countersign.member.store.Cards;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.CommittedChange;
 import health.countersign.member.store.Entries;
 import health.countersign.member.store.Entries.Stored;
+import health.countersign.member.store.Erasures;
 import health.countersign.member.store.JoinedCards;
 import health.countersign.member.store.MissingContents;
 import health.countersign.member.store.PartialCards;
@@ -28,6 +32,7 @@ import health.countersign.member.store.ProposalState;
 import health.countersign.member.store.Proposals;
 import health.countersign.member.store.Session;
 import health.countersign.member.store.StoredProposal;
+import health.countersign.platform.operations.WallClock;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -90,9 +95,21 @@ public final class CardReport {
             if (entry.type().equals(CLAIM) && replaced.containsKey(entry.id())) {
                 node.put("replacedBy", CLAIM + "/" + replaced.get(entry.id()));
             }
+            if (entry.type().equals(Permit.TYPE)) {
+                effect(node, entry);
+            }
             node.putRawValue("resource", raw(entry.body()));
         }
         return Optional.of(body);
+    }
+
+    private void effect(ObjectNode node, Stored consent) {
+        Optional<Permit> permit = Permit.of(
+                        FhirJson.read(consent.body().array()), self.epoch().amendment())
+                .filter(found -> found.holds(WallClock.system().instant()));
+        node.put("effect", Permit.effect(permit.isPresent()));
+        permit.ifPresent(
+                found -> found.readers().stream().map(OrganizationId::value).forEach(node.putArray("readers")::add));
     }
 
     /** Makes each section without entries; gives the lists of what is not confirmed. */
@@ -149,7 +166,7 @@ public final class CardReport {
                     .ofCard(card).stream()
                             .filter(summary -> summary.state() != ProposalState.COMMITTED)
                             .flatMap(summary -> proposals.whole(session, summary.change()).stream())
-                            .filter(report -> self.isAmong(report.header().parties()))
+                            .filter(report -> self.isConcerned(report.header()))
                             .forEach(report -> list.add(report.body()));
             return body;
         });
@@ -175,6 +192,11 @@ public final class CardReport {
         body.put("organization", self.id().value());
         ArrayNode listed = body.putArray("parties");
         self.epoch().members(parties).stream().map(OrganizationId::value).forEach(listed::add);
+        new Consents(self, session, card)
+                .permitted(WallClock.system().instant()).keySet().stream()
+                        .filter(reader -> !self.epoch().names(parties, reader))
+                        .map(OrganizationId::value)
+                        .forEach(body.putArray("readers")::add);
         ArrayNode joined = body.putArray("joined");
         new JoinedCards(session).of(card).forEach(each -> joined.add(each.value()));
         flags(session, card, body.putArray("flags"));
@@ -192,6 +214,12 @@ public final class CardReport {
             violation.change().ifPresent(change -> flag.put("change", change.hex()));
             flag.put("transaction", violation.position().transaction());
         }
+        new Erasures(session)
+                .of(card)
+                .forEach(erased -> flags.addObject()
+                        .put("code", "erased")
+                        .put("section", erased.section().wire())
+                        .put("change", erased.change().hex()));
         flags.addAll(flags(new MissingContents(session).of(card)));
     }
 

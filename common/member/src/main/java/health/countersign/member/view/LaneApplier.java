@@ -15,14 +15,11 @@ import health.countersign.ledger.LedgerViolation;
 import health.countersign.ledger.Lock;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.TransactionVerdict;
-import health.countersign.member.answer.EntryFill;
-import health.countersign.member.answer.Handovers;
 import health.countersign.member.identity.Arrivals;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.Work;
 import health.countersign.member.seal.AppliedLanes;
 import health.countersign.member.store.Amendments;
-import health.countersign.member.store.Cards;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.Changes.StoredViolation;
 import health.countersign.member.store.CommittedChange;
@@ -30,9 +27,8 @@ import health.countersign.member.store.EarlyDrafts;
 import health.countersign.member.store.Lanes;
 import health.countersign.member.store.Lanes.Head;
 import health.countersign.member.store.MissedEpochs;
-import health.countersign.member.store.Proposals;
 import health.countersign.member.store.Session;
-import health.countersign.member.store.Touches;
+import health.countersign.platform.operations.WallClock;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -159,7 +155,10 @@ public final class LaneApplier {
         for (int place = 0; place < changes.size(); place++) {
             BatchCheck.ChangeVerdict change = changes.get(place);
             if (change.stands()) {
-                commit(session, new CommittedChange(change.change(), position, place));
+                new Commit(self, session)
+                        .apply(
+                                new CommittedChange(change.change(), position, place),
+                                WallClock.system().instant());
             } else {
                 report(session, position, place, change);
             }
@@ -173,18 +172,6 @@ public final class LaneApplier {
                 .map(signature -> lock.owner(Lock.Branch.SEAL, signature.publicKey()))
                 .flatMap(Optional::stream)
                 .collect(Collectors.toSet());
-    }
-
-    private void commit(Session session, CommittedChange change) {
-        EndorsedChange evidence = change.evidence();
-        new Changes(session).add(change);
-        new Touches(session).commit(evidence.proposal());
-        if (evidence.header().opensCard()) {
-            new Cards(session).open(evidence.proposal());
-        }
-        new Proposals(session).committed(evidence.id());
-        new EntryFill(self, session).fill(evidence.proposal());
-        evidence.header().handover().ifPresent(next -> new Handovers(self, session).commit(evidence.header(), next));
     }
 
     private void report(Session session, LedgerPosition position, int place, BatchCheck.ChangeVerdict change) {

@@ -123,7 +123,7 @@ public final class OutcomeDesk {
         } else if (event instanceof ProposalRejected || event instanceof ProposalExpired) {
             ChangeId ended = proposals.ended(event);
             led.ended().add(ended);
-            resubmitter.resubmit(session, ended).ifPresent(led.again()::add);
+            led.again().addAll(resubmitter.resubmit(session, ended));
         }
     }
 }

@@ -13,10 +13,13 @@ import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.UnsatisfiablePolicyException;
+import health.countersign.member.answer.RefusalReason;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.store.Answers;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.CommittedChange;
+import health.countersign.member.store.ContentState;
+import health.countersign.member.store.Erasures;
 import health.countersign.member.store.ProposalState;
 import health.countersign.member.store.Proposals;
 import health.countersign.member.store.Session;
@@ -50,9 +53,41 @@ public final class ProposalReport {
         Optional<StoredProposal> proposal = new Proposals(session).find(change);
         if (committed.isPresent()) {
             Header header = committed.get().evidence().header();
-            return Optional.of(committed(committed.get(), proposal, valid(session, change, header)));
+            return Optional.of(erasure(session, committed(committed.get(), proposal, valid(session, change, header))));
         }
-        return proposal.map(stored -> report(session, stored));
+        return proposal.map(stored -> erasure(session, report(session, stored)));
+    }
+
+    /** Adds that its content is erased; of an erasure, where each holder stands. */
+    private Report erasure(Session session, Report report) {
+        Header header = report.header();
+        ObjectNode body = report.body();
+        if (self.isErased(session, header)) {
+            body.put("content", ContentState.ERASED.wire());
+        }
+        header.erasure().ifPresent(erasure -> {
+            ObjectNode node = body.putObject("erasure").put("wholeCard", erasure.wholeCard());
+            self.epoch().at(header.consortium()).orElse(self.epoch()).holders(header).stream()
+                    .map(OrganizationId::value)
+                    .forEach(node.putArray("holders")::add);
+            ObjectNode kept = node.putObject("keepUntil");
+            body.path("refusals")
+                    .forEach(refusal -> refusal.path("reasons")
+                            .valueStream()
+                            .filter(reason -> reason.path("code")
+                                    .asText()
+                                    .equals(RefusalReason.MUST_KEEP.finding().code()))
+                            .forEach(reason -> kept.put(
+                                    refusal.path("organization").asText(),
+                                    reason.path("pointer").asText().replace("/", ""))));
+            ArrayNode receipts = node.putArray("receipts");
+            new Erasures(session)
+                    .receipts(ChangeId.of(header))
+                    .forEach(receipt -> receipts.addObject()
+                            .put("organization", receipt.organization().value())
+                            .put("signature", receipt.signature().base64()));
+        });
+        return report;
     }
 
     /** The same, with when each organization answered, who sealed the change and when it was committed. */
@@ -75,7 +110,9 @@ public final class ProposalReport {
 
     /** A committed change with the answers that the ledger holds, and no others. */
     Report onLedger(Session session, CommittedChange change) {
-        return committed(change, new Proposals(session).find(change.evidence().id()), List.of());
+        return erasure(
+                session,
+                committed(change, new Proposals(session).find(change.evidence().id()), List.of()));
     }
 
     /** @param heard answers from the log; an organization may have given its own after the commit */
@@ -185,7 +222,7 @@ public final class ProposalReport {
         }
         try {
             Decision decision = Decision.decide(
-                    self.epoch().resolve(header.section(), header.parties(), header.author()),
+                    self.epoch().resolve(header),
                     valid(session, stored.change(), header),
                     header.deadline(),
                     Instant.EPOCH);

@@ -102,11 +102,11 @@ public final class StatusReport {
                         .flatMap(StoredProposal::appended);
     }
 
+    /** People answer an erasure, and may take their time. */
     private boolean asks(Header header, OrganizationId member) {
-        return epoch.canApprove(header.section(), header.parties(), header.author())
-                && epoch.resolve(header.section(), header.parties(), header.author())
-                        .organizations()
-                        .contains(member);
+        return header.erasure().isEmpty()
+                && epoch.canApprove(header)
+                && epoch.resolve(header).organizations().contains(member);
     }
 
     /** One item for each section and each set of organizations whose answers could decide, the oldest first. */

@@ -61,7 +61,7 @@ public final class Trace {
         found.changes().stream()
                 .limit(MOST_CHANGES)
                 .flatMap(change -> reports.timed(session, change).stream())
-                .filter(report -> self.isAmong(report.header().parties()))
+                .filter(report -> self.isConcerned(report.header()))
                 .forEach(report -> {
                     list.add(report.body());
                     cards.add(report.header().card());

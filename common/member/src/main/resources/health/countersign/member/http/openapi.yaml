@@ -24,6 +24,7 @@ servers: [{url: /, description: This service}]
 tags:
   - {name: Cards, description: "Patients' records, each with one section for each kind of data."}
   - {name: Proposals, description: "Submitted changes, and what the other organizations answered."}
+  - {name: Erasures, description: "Contents that all their holders agree to destroy."}
   - {name: Citations, description: "Proofs of single fields of an entry, for organizations that may not read all of it."}
   - {name: Proofs, description: "All that is needed to check a record without believing this service."}
   - {name: Consortium, description: "Members, keys and terms, and the amendments that change them."}
@@ -177,8 +178,8 @@ paths:
                   items: {type: string}
                 history:
                   description: |
-                    Whether they may read what was written before, in the sections that they read. Who the patient is
-                    they always may.
+                    Whether they may read what was written before, in the sections that they read. Who the patient is,
+                    and what she has consented to, they always may.
                   type: boolean
                 reason: {type: string, maxLength: 2000, description: Why. The readers of the card see it.}
       responses:
@@ -188,6 +189,136 @@ paths:
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Unprocessable"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/cards/{card}/emergency:
+    parameters: [$ref: "#/components/parameters/Card"]
+    post:
+      operationId: openInEmergency
+      tags: [Cards]
+      summary: Open a card in an emergency
+      description: |
+        Lets this organization read a card for 24 hours, also one of which it is no party. A party writes a Consent with
+        the reason, which the patient and all parties see. The card can be read here when that is committed.
+
+        Only for organizations that read the section `medical`, and after the consortium's first amendment (else 422,
+        `amendment-missing`). 502 means that no party's service answered. Services call each other here with the scope
+        `emergencies:write`.
+      security: [{token: ["cards:read"]}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [reason]
+              additionalProperties: false
+              properties:
+                reason: {type: string, minLength: 1, maxLength: 190, example: unconscious after a fall}
+      responses:
+        "202":
+          description: The Consent is proposed.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [card, change, until]
+                properties:
+                  card: {$ref: "#/components/schemas/CardId"}
+                  change: {$ref: "#/components/schemas/ChangeId"}
+                  until: {type: string, format: date-time}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/cards/{card}/erasures:
+    parameters: [$ref: "#/components/parameters/Card"]
+    post:
+      operationId: proposeErasure
+      tags: [Erasures]
+      summary: Propose to erase a section or a card
+      description: |
+        People at every other holder must approve it within 30 days. Then all holders delete what was written there.
+
+        Only for parties that write the section, or `identity` for the whole card, and after the consortium's first
+        amendment (else 422, `amendment-missing`). A section that was never written is 422, `nothing-to-erase`.
+      security: [{token: ["cards:erase"]}]
+      parameters: [$ref: "#/components/parameters/Purpose"]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              description: One of the two.
+              type: object
+              additionalProperties: false
+              properties:
+                section: {type: string, enum: [medical, billing, insurance, consent]}
+                wholeCard: {type: boolean}
+              example: {section: medical}
+      responses:
+        "202": {$ref: "#/components/responses/Submitted"}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/erasures:
+    get:
+      operationId: listErasures
+      tags: [Erasures]
+      summary: List the erasures that are not decided
+      description: Those that wait for this organization have it in `awaiting`. The request is recorded as a read.
+      security: [{token: ["cards:read"]}]
+      parameters: [$ref: "#/components/parameters/Purpose"]
+      responses:
+        "200":
+          description: Their reports, the oldest first.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [erasures]
+                properties:
+                  erasures: {type: array, items: {$ref: "#/components/schemas/Report"}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/erasures/{change}/answer:
+    parameters: [$ref: "#/components/parameters/Change"]
+    post:
+      operationId: answerErasure
+      tags: [Erasures]
+      summary: Approve or refuse an erasure
+      description: |
+        An approval cannot be taken back: when all holders have given theirs, the contents are destroyed. One refusal ends
+        the erasure. 409 says that this organization has given another answer, that the erasure has ended, or that it
+        does not ask all holders.
+      security: [{token: ["cards:erase"]}]
+      parameters: [$ref: "#/components/parameters/Purpose"]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              description: One of the two.
+              type: object
+              additionalProperties: false
+              properties:
+                approve: {type: boolean, const: true}
+                keepUntil: {type: string, format: date, description: Until when this organization must keep it.}
+              example: {keepUntil: "2036-12-31"}
+      responses:
+        "204": {description: The answer is signed and sent.}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
         default: {$ref: "#/components/responses/Problem"}
 
   /v1/cards/{card}/history:

@@ -65,8 +65,32 @@ Report:
         - `waiting`: not yet, since the key of the section has not arrived
         - `damaged`: no, the content does not match its signed hash
         - `unavailable`: no, the content has not arrived
+        - `erased`: no, its holders have erased it
       type: string
-      enum: [open, closed, waiting, damaged, unavailable]
+      enum: [open, closed, waiting, damaged, unavailable, erased]
+    erasure:
+      description: Present if the change erases its section, or its card.
+      type: object
+      required: [wholeCard, holders, keepUntil, receipts]
+      properties:
+        wholeCard: {type: boolean}
+        holders:
+          description: Who must agree, and then erases; the author is among them.
+          type: array
+          items: {$ref: "#/components/schemas/OrganizationId"}
+        keepUntil:
+          description: For each holder that refused, until when it must keep the contents.
+          type: object
+          additionalProperties: {type: string}
+        receipts:
+          description: The signed word of each holder that has erased.
+          type: array
+          items:
+            type: object
+            required: [organization, signature]
+            properties:
+              organization: {$ref: "#/components/schemas/OrganizationId"}
+              signature: {type: string}
     entries: {$ref: "#/components/schemas/ProposedEntries"}
     withdrawn: {type: boolean, const: true, description: "Present if the author withdrew the change."}
     outcome: {$ref: "#/components/schemas/Outcome"}

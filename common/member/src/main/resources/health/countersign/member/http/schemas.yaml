@@ -19,8 +19,8 @@ Opening:
   properties:
     parties:
       description: |
-        The organizations that share the card, this one included. They cannot be changed later. The default is all
-        members of the consortium.
+        The organizations that share the card, this one included. The default is all members of the consortium; or,
+        where that has partners, the author, its partners, and the members that the Patient names.
       type: [array, "null"]
       items: {$ref: "#/components/schemas/OrganizationId"}
   example:
@@ -172,6 +172,10 @@ CardHead:
       description: The organizations that share the card.
       type: array
       items: {$ref: "#/components/schemas/OrganizationId"}
+    readers:
+      description: The organizations that are no parties, and read the card now by the patient's consent.
+      type: array
+      items: {$ref: "#/components/schemas/OrganizationId"}
     joined:
       description: The cards of the same person, this one included. Read them as one.
       type: array
@@ -188,6 +192,9 @@ Flags:
     - `history-not-shared`: the card was handed to this organization without what was written before.
     - `no-longer-party`: the card was handed on, or this organization has left the consortium. Newer entries are
       not here.
+    - `reader-only`: this organization reads the card by the patient's consent, and cannot write it.
+    - `no-longer-reader`: that consent has ended. Newer entries are not here.
+    - `erased`: what was written in `section` before `change` is erased.
     - Other codes: a change that failed verification. It does not count, and is not shown.
   type: array
   items:
@@ -197,6 +204,7 @@ Flags:
       code: {type: string}
       change: {$ref: "#/components/schemas/ChangeId"}
       card: {$ref: "#/components/schemas/CardId"}
+      section: {type: string}
       transaction: {type: string, description: Id of the transaction on the ledger.}
 CardSection:
   type: object
@@ -229,6 +237,11 @@ Entry:
       $ref: "#/components/schemas/OrganizationId"
     receipt: {$ref: "#/components/schemas/Receipt"}
     replacedBy: {type: string, description: "Of a claim: the one that took its place.", example: Claim/17-corrected}
+    effect: {type: string, enum: [enforced, recorded-not-enforced], description: "Of a Consent: whether it has effect now."}
+    readers:
+      description: "Of a Consent that is enforced: whom it lets read the card."
+      type: array
+      items: {$ref: "#/components/schemas/OrganizationId"}
     remarks: {type: array, items: {$ref: "#/components/schemas/Remark"}}
     resource: {$ref: "#/components/schemas/Resource"}
 UnconfirmedEntry:

@@ -142,8 +142,12 @@ class OpenAtAnEpochTest {
     /** What its author makes of it. */
     private Optional<ProposalSubmitted> reject(ProposalSubmitted open, Rejection rejection) {
         Resubmitter resubmitter = new Resubmitter(author.self(), author.author(), InstantSource.fixed(Village.NOW));
-        Optional<Parcel> again = author.write(session -> resubmitter.resubmit(
-                session, new Proposals(session).ended(new ProposalRejected(Subject.of(open.proposal()), rejection))));
+        Optional<Parcel> again = author
+                .write(session -> resubmitter.resubmit(
+                        session,
+                        new Proposals(session).ended(new ProposalRejected(Subject.of(open.proposal()), rejection))))
+                .stream()
+                .findFirst();
         return again.map(parcel ->
                 (ProposalSubmitted) EventCodec.decode(parcel.record().array()).get(0));
     }

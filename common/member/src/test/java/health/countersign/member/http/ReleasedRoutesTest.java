@@ -31,7 +31,9 @@ class ReleasedRoutesTest {
     @Test
     void everyRouteOfReleasedVersionsIsStillThere(Vertx vertx) throws Exception {
         Router router = Router.router(vertx);
-        new MemberApi(new MemberApi.Inside(null, null, WAY, null, null, null, null, null, null, null)).mount(router);
+        new MemberApi(new MemberApi.Inside(
+                        null, null, WAY, new MemberApi.Elsewhere(null, null), null, null, null, null, null, null))
+                .mount(router);
         FhirApi fhir = new FhirApi(
                 new FhirApi.Inside(hospital(), null, WAY, null, null, null), Settings.of(FhirSettings.class, Map.of()));
         fhir.mountOpen(router, Optional.empty());

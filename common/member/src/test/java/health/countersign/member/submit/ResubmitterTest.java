@@ -224,7 +224,8 @@ class ResubmitterTest {
                         List.of(opening, first, second)
                                 .forEach(known -> hospital.reviewer().take(session, known, Village.NOW));
                         new Proposals(session).ended(lostItsKeys);
-                        return resubmitter.resubmit(session, second.proposal().id());
+                        return resubmitter.resubmit(session, second.proposal().id()).stream()
+                                .findFirst();
                     })
                     .join();
 
@@ -295,12 +296,14 @@ class ResubmitterTest {
     }
 
     private Optional<Proposal> instead(Proposal proposal) {
-        return hospital.write(session -> resubmitter.resubmit(session, proposal.id()))
+        return hospital.write(session -> resubmitter.resubmit(session, proposal.id())).stream()
+                .findFirst()
                 .map(ResubmitterTest::proposal);
     }
 
     private Optional<Proposal> later(Proposal proposal) {
-        return hospital.write(session -> resubmitter.resubmitLater(session, proposal.id()))
+        return hospital.write(session -> resubmitter.resubmitLater(session, proposal.id())).stream()
+                .findFirst()
                 .map(ResubmitterTest::proposal);
     }
 

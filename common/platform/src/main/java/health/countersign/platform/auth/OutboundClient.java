@@ -5,10 +5,12 @@ import health.countersign.platform.client.BoundedClient;
 import health.countersign.platform.client.BoundedClient.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Asks the services of other organizations, with a token for each. */
 public final class OutboundClient {
@@ -47,11 +49,22 @@ public final class OutboundClient {
      * @param path with the query, such as {@code /v1/cards}
      */
     public Future<Reply> get(OrganizationId service, String path, Map<String, String> headers) {
+        return send(service, path, (uri, token) -> client.get(uri, authorized(headers, token)));
+    }
+
+    /** The same for a request with a JSON body. */
+    public Future<Reply> post(OrganizationId service, String path, Buffer json) {
+        return send(
+                service,
+                path,
+                (uri, token) -> client.post(uri, authorized(Map.of("content-type", "application/json"), token), json));
+    }
+
+    private Future<Reply> send(OrganizationId service, String path, BiFunction<String, String, Future<Reply>> request) {
         String uri = address(service).orElseThrow().toString().replaceAll("/+$", "") + path;
         return tokens.at(service)
                 .recover(failure -> failed("cannot get a token for its service", failure))
-                .compose(token ->
-                        client.get(uri, authorized(headers, token)).recover(failure -> failed("no response", failure)))
+                .compose(token -> request.apply(uri, token).recover(failure -> failed("no response", failure)))
                 .onSuccess(reply -> {
                     if (reply.status() == UNAUTHENTICATED) {
                         tokens.forget(service);

@@ -6,6 +6,7 @@ import health.countersign.app.leak.Story.Change;
 import health.countersign.app.leak.Visitor.Kind;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
+import health.countersign.domain.Section;
 import io.vertx.core.http.HttpMethod;
 import java.net.URI;
 import java.util.ArrayList;
@@ -79,6 +80,7 @@ public final class RouteMatrix {
         known.put("GET /v1/cards/:card/reads/:organization", this::nameless);
         known.put("GET /v1/reads/unclaimed", () -> own(HttpMethod.GET, "/v1/reads/unclaimed", 200));
         addProposals();
+        addErasures();
         addConsortium();
         known.put("GET /v1/cards/:card/changes/:change/citation", this::cited);
         known.put("GET /v1/cards/:card/citation", this::referred);
@@ -98,6 +100,20 @@ public final class RouteMatrix {
         for (String path : List.of(amendments, amendments + "/preview", "/v1/consortium/epochs/seals")) {
             known.put("POST " + path, () -> own(HttpMethod.POST, path, 400));
         }
+    }
+
+    private void addErasures() {
+        known.put("POST /v1/cards/:card/emergency", this::emergency);
+        known.put("POST /v1/cards/:card/erasures", () -> cards("/erasures", HttpMethod.POST, parties -> 400));
+        known.put("GET /v1/erasures", () -> own(HttpMethod.GET, "/v1/erasures", 200));
+        known.put(
+                "POST /v1/erasures/:change/answer",
+                () -> own(HttpMethod.POST, "/v1/erasures/" + "ab".repeat(32) + "/answer", 400));
+    }
+
+    private void emergency() {
+        int status = secrets.reads(service, Section.MEDICAL, Parties.ALL) ? 400 : 403;
+        cards("/emergency", HttpMethod.POST, parties -> status);
     }
 
     private void addProposals() {

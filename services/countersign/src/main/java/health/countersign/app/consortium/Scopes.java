@@ -1,6 +1,7 @@
 package health.countersign.app.consortium;
 
 import static health.countersign.member.http.Scopes.CITE;
+import static health.countersign.member.http.Scopes.ERASE;
 import static health.countersign.member.http.Scopes.READ;
 import static health.countersign.member.http.Scopes.READS;
 import static health.countersign.member.http.Scopes.WRITE;
@@ -9,7 +10,7 @@ import java.util.Set;
 
 /** What tokens of this machine may be good for. */
 public final class Scopes {
-    public static final Set<String> ALL = Set.of(READ, WRITE, CITE, READS);
+    public static final Set<String> ALL = Set.of(READ, WRITE, CITE, READS, ERASE);
 
     private Scopes() {}
 }

@@ -1,0 +1,186 @@
+package health.countersign.member.erase;
+
+import health.countersign.domain.Additions;
+import health.countersign.domain.Answer;
+import health.countersign.domain.Basis;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.ConsortiumVersion;
+import health.countersign.domain.ContentReference;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Erasure;
+import health.countersign.domain.Event;
+import health.countersign.domain.Finding;
+import health.countersign.domain.Form;
+import health.countersign.domain.Header;
+import health.countersign.domain.KeyId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
+import health.countersign.domain.Touch;
+import health.countersign.domain.TouchKey;
+import health.countersign.member.answer.RefusalReason;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.keys.OrganizationKeys;
+import health.countersign.member.store.Answers;
+import health.countersign.member.store.ContentState;
+import health.countersign.member.store.Erasures;
+import health.countersign.member.store.Outbox;
+import health.countersign.member.store.Outbox.Parcel;
+import health.countersign.member.store.ProposalState;
+import health.countersign.member.store.Proposals;
+import health.countersign.member.store.Session;
+import health.countersign.member.store.StoredProposal;
+import health.countersign.member.store.Touches;
+import health.countersign.member.submit.Author;
+import health.countersign.member.submit.Entitlement;
+import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Problems;
+import health.countersign.platform.log.EventCodec;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What people have their organization sign about erasures: a proposal, and the answer to one. */
+public final class ErasureWords {
+
+    private static final Bytes NOTHING = Bytes.of(new byte[0]);
+
+    /** People decide, so it is nearly as long as it can be. */
+    private static final Duration DEADLINE = Header.LONGEST_DEADLINE.minusHours(1);
+
+    private final MemberIdentity self;
+    private final Session session;
+
+    public ErasureWords(MemberIdentity self, Session session) {
+        this.self = self;
+        this.session = session;
+    }
+
+    /**
+     * Signs an erasure and keeps it, to be sent.
+     *
+     * @param section {@link Section#IDENTITY} for the whole card
+     * @throws health.countersign.platform.http.ProblemException if it cannot be
+     */
+    public Parcel propose(CardId card, Section section, Instant now) {
+        Epoch epoch = self.rules(session, self.lane(card)).epoch();
+        OrganizationKeys own = Author.keys(self, epoch);
+        Entitlement.require(epoch, Form.ERASURE);
+        Parties parties =
+                self.sees(session, card).orElseThrow(() -> Problems.notFound().exception());
+        Entitlement.requireWriter(self, epoch, section, parties);
+        Entitlement.requireNotErased(session, card);
+        Header header = header(epoch, card, section, parties, now);
+        if (!epoch.canApprove(header)) {
+            throw refusal(422, "policy-unsatisfiable", "Policy cannot be satisfied", "No other member holds this.");
+        }
+        Proposal proposal = new Proposal(header, self.sign(own, Proposal.signedBytes(header)));
+        byte[] record = EventCodec.encode(List.of(new Event.ProposalSubmitted(proposal, NOTHING, List.of())));
+        Parcel parcel = new Parcel(proposal.id(), self.lane(card), card, Bytes.of(record));
+        new Outbox(session).add(parcel);
+        new Proposals(session)
+                .add(proposal, ProposalState.SUBMITTED, ContentState.CLOSED, Optional.empty(), Optional.empty());
+        return parcel;
+    }
+
+    private Header header(Epoch epoch, CardId card, Section section, Parties parties, Instant now) {
+        Touches touches = new Touches(session);
+        Set<ChangeId> requires = new TreeSet<>();
+        requires.add(
+                touches.current(card, TouchKey.structural(card, TouchKey.CARD)).orElseThrow());
+        requires.add(touches.current(card, TouchKey.structural(card, TouchKey.keys(section)))
+                .orElseThrow(() -> refusal(422, "nothing-to-erase", "Nothing to erase", "Nobody has written there.")));
+        new Erasures(session).of(card).forEach(earlier -> requires.add(earlier.change()));
+        TouchKey key = TouchKey.structural(card, TouchKey.erasure(section));
+        boolean whole = section == Section.IDENTITY;
+        Set<Section> sections = whole ? EnumSet.allOf(Section.class) : EnumSet.of(section);
+        return new Header(
+                epoch.document().version(),
+                card,
+                section,
+                self.id(),
+                parties,
+                List.of(new Touch(key, touches.current(card, key))),
+                List.copyOf(requires),
+                NOTHING.digest(),
+                new ContentReference(NOTHING.digest(), KeyId.of(NOTHING.array())),
+                epoch.document().terms(section).orElseThrow().policy().text(),
+                now.plus(DEADLINE),
+                Author.nonce(),
+                Additions.of(new Erasure(whole, new Holders(self, session).others(card, parties, sections))));
+    }
+
+    /**
+     * Signs and keeps this organization's answer; the same again gives the one from before.
+     *
+     * @param keepUntil the day until which it must keep what would be erased; none if it approves
+     * @throws health.countersign.platform.http.ProblemException if it cannot answer so
+     */
+    public Answer answer(ChangeId change, Optional<LocalDate> keepUntil) {
+        StoredProposal stored = new Proposals(session)
+                .find(change)
+                .filter(found -> found.header().erasure().isPresent())
+                .orElseThrow(() -> Problems.notFound().exception());
+        Header header = stored.header();
+        Epoch epoch = self.rules(session, self.lane(header.card())).epoch();
+        if (header.author().equals(self.id()) || !epoch.holders(header).contains(self.id())) {
+            throw Problems.forbidden("Only the other holders answer an erasure. Its author can withdraw it.")
+                    .exception();
+        }
+        Answer answer = signed(Author.keys(self, epoch), stored, keepUntil);
+        Optional<Answer> before = new Answers(session).own(change);
+        if (before.isPresent()) {
+            return before.filter(answer::equals)
+                    .orElseThrow(
+                            () -> refusal(409, "already-answered", "Already answered", "An answer cannot be changed."));
+        }
+        if (stored.state().isFinal()) {
+            throw refusal(409, "already-decided", "Already decided", "The erasure has ended. Its report says how.");
+        }
+        if (keepUntil.isEmpty()) {
+            requireAllAsked(header);
+        }
+        new Answers(session).addOwn(answer);
+        return answer;
+    }
+
+    private void requireAllAsked(Header header) {
+        List<OrganizationId> left =
+                new ArrayList<>(new Holders(self, session).others(header.card(), header.parties(), header.erases()));
+        left.removeAll(header.erasure().orElseThrow().others());
+        if (!left.isEmpty()) {
+            throw refusal(
+                    409,
+                    "holders-missing",
+                    "Holders are not asked",
+                    "The erasure does not ask %s. Its author must propose it again.".formatted(left));
+        }
+    }
+
+    private Answer signed(OrganizationKeys own, StoredProposal stored, Optional<LocalDate> keepUntil) {
+        ConsortiumVersion version = stored.header().consortium();
+        ChangeId change = stored.change();
+        if (keepUntil.isPresent()) {
+            List<Finding> reasons = List.of(RefusalReason.MUST_KEEP.at("/" + keepUntil.get()));
+            byte[] bytes = Answer.Refusal.signedBytes(version, change, self.id(), reasons);
+            return new Answer.Refusal(change, self.id(), reasons, self.sign(own, bytes));
+        }
+        Basis basis = self.reads(stored.header().section()) ? Basis.CONTENT : Basis.HEADER;
+        byte[] bytes = Answer.Approval.signedBytes(version, change, self.id(), basis, List.of());
+        return new Answer.Approval(change, self.id(), basis, List.of(), self.sign(own, bytes));
+    }
+
+    private static ProblemException refusal(int status, String code, String title, String detail) {
+        return Problem.of(status, code, title, detail).exception();
+    }
+}
