@@ -1,5 +1,6 @@
 package health.countersign.member.charter;
 
+import health.countersign.member.keys.Partners;
 import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.Consortium.MemberSignature;
 import health.countersign.domain.ConsortiumDocument;
@@ -40,6 +41,7 @@ public final class AmendmentText {
                 .filter(member -> next.organization(member.id()).isEmpty())
                 .forEach(member -> lines.add("%s leaves: %s".formatted(member.id(), named(member))));
         Stream.of(Section.values()).forEach(section -> lines.addAll(section(section)));
+        lines.addAll(partners());
         if (!old.sealPolicy().equals(next.sealPolicy())) {
             lines.add("Batches are sealed by %s, instead of %s"
                     .formatted(next.sealPolicy().text(), old.sealPolicy().text()));
@@ -71,6 +73,7 @@ public final class AmendmentText {
                         "  %-16s %s%s".formatted(member.id(), named(member), at(file.contacts(), member.id()))));
         lines.add("Sections");
         new TreeMap<>(next.sections()).forEach((section, terms) -> lines.add(Terms.section(next, section, terms)));
+        lines.addAll(Terms.partners(next));
         lines.add("Batches are sealed by " + next.sealPolicy().text());
         file.amendment().chain().map(Terms::chain).ifPresent(lines::addAll);
         return lines;
@@ -106,6 +109,28 @@ public final class AmendmentText {
                 .toList();
         if (!readers.isEmpty()) {
             lines.add("New readers of the section %s on their cards: %s".formatted(section.wire(), list(readers)));
+        }
+        return lines;
+    }
+
+    private List<String> partners() {
+        if (old.partners().equals(next.partners())) {
+            return List.of();
+        }
+        if (next.partners().isEmpty()) {
+            return List.of("Nobody has partners any more: every member is a party of every new card that names no others");
+        }
+        Partners partners = new Partners(next);
+        List<String> lines = new ArrayList<>();
+        for (Organization member : next.organizations()) {
+            List<OrganizationId> had = old.partners().getOrDefault(member.id(), List.of());
+            List<OrganizationId> has = next.partners().getOrDefault(member.id(), List.of());
+            if (!has.equals(had)) {
+                String instead = had.isEmpty() ? "" : ", instead of " + list(had);
+                lines.add(has.isEmpty()
+                        ? member.id() + " has no partners any more"
+                        : "%s opens its cards with %s%s".formatted(member.id(), Terms.partners(partners, member.id(), has), old.partners().isEmpty() ? ", instead of all members" : instead));
+            }
         }
         return lines;
     }

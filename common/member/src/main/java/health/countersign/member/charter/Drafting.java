@@ -1,5 +1,9 @@
 package health.countersign.member.charter;
 
+import health.countersign.member.keys.Founder;
+import health.countersign.member.keys.Sealers;
+import health.countersign.member.keys.Partners;
+import java.util.Comparator;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.ConsortiumDocument;
@@ -32,6 +36,9 @@ public final class Drafting {
     private final Map<OrganizationId, Organization> members = new TreeMap<>();
     private final Map<OrganizationId, Contact> contacts = new TreeMap<>();
     private final Map<Section, SectionTerms> sections = new EnumMap<>(Section.class);
+    private final Map<OrganizationId, List<OrganizationId>> partners = new TreeMap<>();
+    private boolean withPartners;
+    private boolean usualPartners;
     private Optional<EndorsementPolicy> seal = Optional.empty();
     private Optional<LedgerChain> chain;
 
@@ -39,6 +46,8 @@ public final class Drafting {
         this.before = before;
         before.document().organizations().forEach(member -> members.put(member.id(), member));
         sections.putAll(before.document().sections());
+        partners.putAll(before.document().partners());
+        withPartners = !partners.isEmpty();
         chain = before.chain();
     }
 
@@ -59,8 +68,29 @@ public final class Drafting {
         contacts.put(id, newcomer.contact());
     }
 
+    /** It is nobody's partner any more, either. */
     public void remove(OrganizationId id) {
         members.remove(member(id).id());
+        partners.remove(id);
+        partners.replaceAll((member, others) -> others.stream().filter(other -> !other.equals(id)).toList());
+    }
+
+    /** With whom a member opens its cards from then on. */
+    public void partners(OrganizationId member, List<OrganizationId> others) {
+        partners.put(member, List.copyOf(others));
+        withPartners = true;
+    }
+
+    /** Whoever could open no card otherwise gets the usual partners. */
+    public void usualPartners() {
+        usualPartners = true;
+        withPartners = true;
+    }
+
+    /** Every member is a party of every new card. */
+    public void noPartners() {
+        partners.clear();
+        withPartners = false;
     }
 
     /** A member as it would be; who is none ends the step. */
@@ -117,6 +147,24 @@ public final class Drafting {
     }
 
     private ConsortiumDocument document() {
+        ConsortiumDocument bare = withoutPartners();
+        if (!withPartners) {
+            return bare;
+        }
+        Partners possible = new Partners(bare);
+        Map<OrganizationId, List<OrganizationId>> lists = new TreeMap<>(partners);
+        if (usualPartners) {
+            Map<OrganizationId, List<OrganizationId>> usual = Partners.usual(bare);
+            possible.lacking(lists).forEach(member -> lists.put(member, usual.get(member)));
+        }
+        try {
+            return possible.with(lists);
+        } catch (IllegalArgumentException unfit) {
+            throw new FoundingException("%s. Set them in the same amendment, with --partners or --usual-partners".formatted(unfit.getMessage()), unfit);
+        }
+    }
+
+    private ConsortiumDocument withoutPartners() {
         ConsortiumDocument old = before.document();
         if (members.isEmpty()) {
             throw new FoundingException("a consortium needs a member");
@@ -138,9 +186,16 @@ public final class Drafting {
         }
     }
 
-    /** A majority of all follows the members; any other policy stays. */
+    /** A majority of all follows the members, until they are too many; any other policy stays. */
     private EndorsementPolicy usualSeal() {
         EndorsementPolicy old = before.document().sealPolicy();
-        return old.equals(Agreement.majority(before.members())) ? Agreement.majority(members.keySet()) : old;
+        if (before.members().size() > Sealers.MOST || !old.equals(Agreement.majority(before.members()))) {
+            return old;
+        }
+        // Newcomers last: their services do not run yet.
+        return Sealers.usual(members.values().stream()
+                .sorted(Comparator.comparing(member -> before.document().organization(member.id()).isEmpty()))
+                .map(Founder::of)
+                .toList());
     }
 }

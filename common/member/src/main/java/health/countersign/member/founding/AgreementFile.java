@@ -1,5 +1,10 @@
 package health.countersign.member.founding;
 
+import health.countersign.member.keys.Sealers;
+import health.countersign.domain.EndorsementPolicy;
+import java.util.Optional;
+import java.util.List;
+import java.util.HashMap;
 import health.countersign.domain.Fields;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.OrganizationId;
@@ -19,12 +24,16 @@ import java.util.Set;
 public final class AgreementFile {
     private static final int MOST_LANES = 256;
 
-    private AgreementFile() {}
+    private final Path file;
+
+    private AgreementFile(Path file) {
+        this.file = file;
+    }
 
     /** Reads an agreement; what is wrong with it is told with the place in the file. */
     public static Agreement read(Path file) {
         try {
-            return agreement(PublicFiles.tree(file));
+            return new AgreementFile(file).agreement(PublicFiles.tree(file));
         } catch (MalformedException malformed) {
             throw new FoundingException(
                     "%s at %s: %s".formatted(file, malformed.pointer(), malformed.getMessage()), malformed);
@@ -33,17 +42,41 @@ public final class AgreementFile {
         }
     }
 
-    private static Agreement agreement(Object tree) {
+    private Agreement agreement(Object tree) {
         Fields fields = Fields.of(tree);
+        String id = fields.string("id");
+        List<Founder> founders = fields.list("founders", AgreementFile::founder);
+        if (founders.isEmpty()) {
+            throw new FoundingException(file + " names no founders");
+        }
         Agreement agreement = new Agreement(
-                fields.string("id"),
-                fields.list("founders", AgreementFile::founder),
-                fields.object("sections", AgreementFile::sections),
-                fields.value("seal", PolicyText::parse),
+                id,
+                founders,
+                fields.object("sections", this::sections),
+                fields.has("seal") ? policy("/seal", fields.string("seal")) : Sealers.usual(founders),
                 fields.index("lanes", MOST_LANES),
-                fields.string("ledger"));
+                fields.string("ledger"),
+                fields.has("partners") ? Optional.of(fields.object("partners", AgreementFile::partners)) : Optional.empty());
         fields.end();
         return agreement;
+    }
+
+    /** {@link Fields} would not say what is wrong with it. */
+    private EndorsementPolicy policy(String place, String text) {
+        try {
+            return PolicyText.parse(text);
+        } catch (IllegalArgumentException wrong) {
+            throw new FoundingException("%s at %s: %s".formatted(file, place, wrong.getMessage()), wrong);
+        }
+    }
+
+    private static Map<OrganizationId, List<OrganizationId>> partners(Object tree) {
+        Fields fields = Fields.of(tree);
+        Map<OrganizationId, List<OrganizationId>> partners = new HashMap<>();
+        for (Object member : ((Map<?, ?>) tree).keySet()) {
+            partners.put(new OrganizationId((String) member), fields.list((String) member, id -> new OrganizationId((String) id)));
+        }
+        return partners;
     }
 
     private static Founder founder(Object tree) {
@@ -54,22 +87,22 @@ public final class AgreementFile {
         return founder;
     }
 
-    private static Map<Section, SectionTerms> sections(Object tree) {
+    private Map<Section, SectionTerms> sections(Object tree) {
         Fields fields = Fields.of(tree);
         Map<Section, SectionTerms> sections = new EnumMap<>(Section.class);
         for (Section section : Section.values()) {
             if (fields.has(section.wire())) {
-                sections.put(section, fields.object(section.wire(), AgreementFile::terms));
+                sections.put(section, fields.object(section.wire(), each -> terms(section, each)));
             }
         }
         fields.end();
         return sections;
     }
 
-    private static SectionTerms terms(Object tree) {
+    private SectionTerms terms(Section section, Object tree) {
         Fields fields = Fields.of(tree);
         SectionTerms terms = new SectionTerms(
-                roles(fields, "writers"), roles(fields, "readers"), fields.value("policy", PolicyText::parse));
+                roles(fields, "writers"), roles(fields, "readers"), policy("/sections/%s/policy".formatted(section.wire()), fields.string("policy")));
         fields.end();
         return terms;
     }

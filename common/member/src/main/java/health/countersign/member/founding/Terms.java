@@ -1,5 +1,6 @@
 package health.countersign.member.founding;
 
+import health.countersign.member.keys.Partners;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.LedgerChain;
 import health.countersign.domain.Organization;
@@ -28,6 +29,8 @@ public final class Terms {
         lines.add("");
         lines.add("Sections");
         new TreeMap<>(document.sections()).forEach((section, terms) -> lines.add(section(document, section, terms)));
+        lines.add("");
+        lines.addAll(partners(document));
         lines.add("");
         lines.add("Batches are sealed by " + document.sealPolicy().text());
         lines.addAll(file.draft().chain().map(Terms::chain).orElse(List.of("The ledger proves no commits")));
@@ -61,6 +64,24 @@ public final class Terms {
                 .map(OrganizationId::value)
                 .toList();
         return ids.isEmpty() ? "nobody" : String.join(", ", ids);
+    }
+
+    /** Who is a party of a new card. */
+    public static List<String> partners(ConsortiumDocument document) {
+        if (document.partners().isEmpty()) {
+            return List.of("Every member is a party of every new card that names no others");
+        }
+        Partners partners = new Partners(document);
+        List<String> lines = new ArrayList<>(List.of("Partners, with whom each opens its cards"));
+        new TreeMap<>(document.partners()).forEach((member, others) -> lines.add("  %-16s %s".formatted(member, partners(partners, member, others))));
+        return lines;
+    }
+
+    /** The partners of one member, and what cannot be written with them. */
+    public static String partners(Partners partners, OrganizationId member, List<OrganizationId> others) {
+        String closed = partners.closed(member, others).stream().map(Section::wire).collect(Collectors.joining(", "));
+        return others.stream().map(OrganizationId::value).collect(Collectors.joining(", "))
+                + (closed.isEmpty() ? "" : " (they cannot write and approve %s)".formatted(closed));
     }
 
     /** Who commits blocks. */

@@ -91,15 +91,20 @@ public final class ConsortiumDraft {
 
     /** With all that this founder can sign by now: whoever is last in the first round is first in the second. */
     public ConsortiumDraft signedBy(OrganizationId founder, OrganizationKeys keys) {
+        return signedBy(Map.of(founder, keys));
+    }
+
+    /** The same for several at once: what they sign is made once, and it grows with their number. */
+    ConsortiumDraft signedBy(Map<OrganizationId, OrganizationKeys> founders) {
         ConsortiumDraft signed = copy();
-        signed.first.computeIfAbsent(
+        byte[] text = document.signedBytes();
+        List<byte[]> messages = lanes().mapToObj(this::message).toList();
+        founders.forEach((founder, keys) -> signed.first.computeIfAbsent(
                 founder,
-                id -> new First(
-                        keys.approval().sign(document.signedBytes()),
-                        lanes().mapToObj(lane -> keys.seal().sign(message(lane)))
-                                .toList()));
+                id -> new First(keys.approval().sign(text), messages.stream().map(keys.seal()::sign).toList())));
         if (signed.round() == 2) {
-            signed.second.put(founder, keys.approval().sign(signed.annex()));
+            byte[] annex = signed.annex();
+            founders.forEach((founder, keys) -> signed.second.put(founder, keys.approval().sign(annex)));
         }
         return signed;
     }

@@ -127,11 +127,6 @@ public final class ConsortiumFounding {
     }
 
     private static Founded signedByAll(ConsortiumDraft unsigned, Map<OrganizationId, OrganizationKeys> keys) {
-        ConsortiumDraft draft = unsigned;
-        while (!draft.waitsFor().isEmpty()) {
-            OrganizationId next = draft.waitsFor().get(0);
-            draft = draft.signedBy(next, keys.get(next));
-        }
-        return draft.founded();
+        return unsigned.signedBy(keys).founded();
     }
 }

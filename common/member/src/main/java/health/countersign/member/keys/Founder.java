@@ -1,5 +1,6 @@
 package health.countersign.member.keys;
 
+import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Role;
 import java.util.Set;
@@ -8,6 +9,11 @@ import java.util.Set;
 public record Founder(OrganizationId id, String name, Set<Role> roles) {
     public Founder {
         roles = Set.copyOf(roles);
+    }
+
+    /** A member without its keys. */
+    public static Founder of(Organization member) {
+        return new Founder(member.id(), member.name(), member.roles());
     }
 
     /** A founder with one role. */

@@ -68,7 +68,7 @@ public final class Laptop implements AutoCloseable {
 
     private void begin(LaptopSettings settings) throws Exception {
         LaptopPorts ports = settings.ports();
-        ports.requireUsable(organizations(settings.agreement()));
+        ports.requireUsable(ConsortiumFolder.size(files, settings.agreement()));
 
         // It takes longest, so it begins first.
         BrokerSettings log = BrokerSettings.in(files.kafka()).withPort(ports.kafka());
@@ -102,16 +102,6 @@ public final class Laptop implements AutoCloseable {
         deployments.await();
         addresses = folder.writeAddresses(backbone, servicePorts);
         signIn.know(addresses.services(), addresses.notification());
-    }
-
-    /** How many there will be, before their consortium is founded or read. */
-    private int organizations(Agreement agreement) throws IOException {
-        if (Files.notExists(files.consortium())) {
-            return agreement.founders().size();
-        }
-        try (Stream<Path> folders = Files.list(files.organizations())) {
-            return (int) folders.filter(Files::isDirectory).count();
-        }
     }
 
     private BigchainDbSettings.Node ledger(Vertx vertx, LaptopPorts ports) throws Exception {

@@ -25,6 +25,8 @@ public record LaptopPorts(int dashboard, int kafka, int ledger) {
     public static final int LEDGER = 9984;
 
     private static final int LARGEST = 65_535;
+    /** The next organization's port for operators would be the usual one of Kafka. */
+    private static final int BELOW_KAFKA = 11;
 
     public static LaptopPorts free() {
         return new LaptopPorts(0, 0, 0);
@@ -63,11 +65,11 @@ public record LaptopPorts(int dashboard, int kafka, int ledger) {
     }
 
     /** The same for programs that run by themselves; the ports that only these have are above the others. */
-    public ProgramPorts programs() {
+    public ProgramPorts programs(int organizations) {
         if (dashboard == 0) {
             return new FreeProgramPorts();
         }
-        ProgramPorts above = ProgramPorts.from(dashboard + 1);
+        ProgramPorts above = organizations > BELOW_KAFKA ? ProgramPorts.wide(dashboard + 1, organizations) : ProgramPorts.from(dashboard + 1);
         return new ProgramPorts() {
             @Override
             public int api(ProgramKind program, int organization) {

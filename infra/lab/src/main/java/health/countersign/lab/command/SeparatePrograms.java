@@ -51,9 +51,8 @@ final class SeparatePrograms implements AutoCloseable {
 
     /** Starts a broker and a ledger node, and then them. */
     void start(Agreement agreement, LaptopPorts ports) throws IOException {
+        ProgramPorts programPorts = usable(ports, agreement);
         ConsortiumFolder folder = ConsortiumFolder.make(files, agreement);
-        ports.requireUsable(folder.organizations().size());
-        ProgramPorts programPorts = ports.programs();
         Backbone backbone = ports.backbone();
         folder.write(backbone, programPorts);
         shared.start(folder, programPorts);
@@ -64,12 +63,17 @@ final class SeparatePrograms implements AutoCloseable {
 
     /** Starts them on a cluster that runs. */
     void start(LocalCluster cluster, Agreement agreement, LaptopPorts ports) throws IOException, TimeoutException {
-        ProgramPorts programPorts = ports.programs();
+        ProgramPorts programPorts = usable(ports, agreement);
         ConsortiumFolder folder = ClusterConsortium.prepare(
                         cluster, files, agreement, programPorts, step -> console.note("made ready: " + step))
                 .folder();
-        ports.requireUsable(folder.organizations().size());
         start(folder, programPorts);
+    }
+
+    private ProgramPorts usable(LaptopPorts ports, Agreement agreement) throws IOException {
+        int organizations = ConsortiumFolder.size(files, agreement);
+        ports.requireUsable(organizations);
+        return ports.programs(organizations);
     }
 
     private void start(ConsortiumFolder folder, ProgramPorts ports) {

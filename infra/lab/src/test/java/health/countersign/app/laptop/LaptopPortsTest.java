@@ -1,5 +1,10 @@
 package health.countersign.app.laptop;
 
+import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.app.consortium.ProgramKind;
+import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -22,6 +27,22 @@ class LaptopPortsTest {
         assertThat(ports.service(0)).isEqualTo(8081);
         assertThat(ports.service(4)).isEqualTo(8085);
         assertThat(ports.ledgerStream()).isEqualTo(9985);
+    }
+
+    @Test
+    void noTwoProgramsHaveTheSamePortHoweverManyTheyAre() {
+        for (int organizations : List.of(5, 11, 12, 101, 500)) {
+            ProgramPorts ports = new LaptopPorts(8080, 9092, 9984).programs(organizations);
+            List<Integer> all = new ArrayList<>(List.of(9092, 9984, 9985, ports.sharedManagement(0), ports.sharedManagement(1)));
+            for (int n = 0; n < organizations; n++) {
+                all.add(ports.api(ProgramKind.SERVICE, n));
+                all.add(ports.api(ProgramKind.NOTIFICATION, n));
+                all.add(ports.management(ProgramKind.SERVICE, n));
+                all.add(ports.management(ProgramKind.NOTIFICATION, n));
+                all.add(ports.management(ProgramKind.VALIDATOR, n));
+            }
+            assertThat(new HashSet<>(all)).hasSameSizeAs(all);
+        }
     }
 
     @Test

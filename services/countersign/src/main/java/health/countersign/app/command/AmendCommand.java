@@ -42,7 +42,8 @@ import picocli.CommandLine.Option;
             "  countersign consortium amend --dir data",
             "  countersign consortium amend --dir data --add hospice.member.json",
             "  countersign consortium amend --dir data --new-keys --offline /media/stick",
-            "  countersign consortium amend --dir data --policy 'medical=all(role:medical)'"
+            "  countersign consortium amend --dir data --policy 'medical=all(role:medical)'",
+            "  countersign consortium amend --dir data --partners ward=lab,desk,insurer"
         },
         exitCodeList = {
             "0:The amendment was drafted.",

@@ -56,6 +56,8 @@ final class ConsortiumStatusCommand implements Callable<Integer> {
         console.line("\nSections");
         new TreeMap<>(document.sections())
                 .forEach((section, terms) -> console.line(Terms.section(document, section, terms)));
+        console.line("");
+        Terms.partners(document).forEach(console::line);
         console.line("\nBatches are sealed by " + document.sealPolicy().text());
         List<AmendmentFile> pending = service.pending(history, status);
         pending.forEach(file -> show(console, file));

@@ -38,8 +38,8 @@ final class InitCommand extends FoundingStep {
     @Option(
             names = "--consortium",
             paramLabel = "FILE",
-            description = "File with the founders' agreement (JSON with id, founders, sections, seal, lanes and "
-                    + "ledger). Default: two hospitals, a clinic, a billing office and an insurer.")
+            description = "File with the founders' agreement (JSON with id, founders, sections, seal, partners, "
+                    + "lanes and ledger). Default: two hospitals, a clinic, a billing office and an insurer.")
     private Path agreement;
 
     @Option(
@@ -60,8 +60,8 @@ final class InitCommand extends FoundingStep {
     int take(Console console) throws IOException {
         Agreement founders = agreement == null ? Agreement.laptop() : AgreementFile.read(agreement);
         ConsortiumFiles files = new ConsortiumFiles(directory);
-        ProgramPorts ports =
-                services == null ? settings.ports() : settings.ports().servicesAt(services);
+        ProgramPorts here = settings.ports(ConsortiumFolder.size(files, founders));
+        ProgramPorts ports = services == null ? here : here.servicesAt(services);
         settings.write(console, directory, ConsortiumFolder.make(files, founders, chain.read()), ports);
         console.line("for trials on one machine: whoever can read %s can sign for every member".formatted(directory));
         console.line("recovery keys are in %s: take them offline".formatted(files.offline()));

@@ -18,7 +18,8 @@ final class SettingsOptions {
             names = "--port",
             paramLabel = "PORT",
             description = "Port of the first service in DIR. Other services use the ports after it. "
-                    + "Notification services use ports 100 higher, and management ports are 1000 higher (default: "
+                    + "Notification services use ports 100 higher, and management ports are 1000 higher; with more than "
+ + "100 organizations 500 and 2000 (default: "
                     + ProgramPorts.USUAL + ").")
     private int port = ProgramPorts.USUAL;
 
@@ -34,6 +35,11 @@ final class SettingsOptions {
 
     ProgramPorts ports() {
         return ProgramPorts.from(port);
+    }
+
+    /** Those of so many organizations in one directory. */
+    ProgramPorts ports(int organizations) {
+        return ProgramPorts.from(port, organizations);
     }
 
     /** Writes the settings, and says how each program is run. */

@@ -1,5 +1,7 @@
 package health.countersign.app.consortium;
 
+import java.util.stream.Stream;
+import java.nio.file.Files;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
@@ -58,6 +60,16 @@ public final class ConsortiumFolder {
                 files, consortium, consortium.document(), consortium.document().organizations());
     }
 
+    /** How many organizations {@link #make} will find or found there. */
+    public static int size(ConsortiumFiles files, Agreement agreement) throws IOException {
+        if (Files.notExists(files.consortium()) || !Files.isDirectory(files.organizations())) {
+            return agreement.founders().size();
+        }
+        try (Stream<Path> folders = Files.list(files.organizations())) {
+            return (int) folders.filter(Files::isDirectory).count();
+        }
+    }
+
     /** The directory of one founder, once everybody has signed. */
     public static ConsortiumFolder atHome(ConsortiumFiles files, FoundingFile signed, Organization own)
             throws IOException {
@@ -88,8 +100,9 @@ public final class ConsortiumFolder {
 
     /** The folders of the organizations that are here, in the order of the document. */
     public List<OrganizationFolder> organizations() {
+        ServiceTokenSettings calls = new ServiceTokenSettings(files, document);
         return IntStream.range(0, here.size())
-                .mapToObj(i -> new OrganizationFolder(files, document, here.get(i), i, Optional.empty()))
+                .mapToObj(i -> new OrganizationFolder(files, document, here.get(i), i, calls, Optional.empty()))
                 .toList();
     }
 

@@ -4,7 +4,6 @@ import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.ShellLine;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.LedgerChain;
-import health.countersign.domain.UnsatisfiablePolicyException;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.founding.Home;
@@ -33,8 +32,7 @@ public final class Founding {
     /**
      * The consortium of the directory, founded if it is not there.
      *
-     * @throws CommandFailure if a policy of the agreement cannot be satisfied by those who agree, or if the directory
-     *     has only a part of a consortium
+     * @throws CommandFailure if no consortium can be made of the agreement, or if the directory has only a part of one
      */
     public Consortium consortium(Agreement agreement) throws IOException {
         if (new Home(files.directory(), ed25519).own().isPresent()) {
@@ -81,8 +79,8 @@ public final class Founding {
             Files.move(made.organizations(), files.organizations());
             Files.move(made.consortium(), files.consortium());
             return founded;
-        } catch (UnsatisfiablePolicyException nobodyCan) {
-            throw CommandFailure.usage("the agreement is invalid: " + nobodyCan.getMessage());
+        } catch (IllegalArgumentException unusable) {
+            throw CommandFailure.usage("the agreement is invalid: " + unusable.getMessage());
         } finally {
             remove(draft);
         }

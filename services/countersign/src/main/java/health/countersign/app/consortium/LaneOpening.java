@@ -1,5 +1,7 @@
 package health.countersign.app.consortium;
 
+import java.util.stream.Collectors;
+import health.countersign.ledger.LedgerException;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.consortium.Backbone.LedgerAddress;
 import health.countersign.ledger.BigchainDbLedger;
@@ -29,7 +31,7 @@ public final class LaneOpening {
     /**
      * Opens them on a ledger with these nodes; blocks.
      *
-     * @throws CommandFailure if it does not hold all of them in time
+     * @throws CommandFailure if it cannot be reached, or does not hold all of them in time
      */
     public static void open(List<LedgerAddress> nodes, List<Transaction> genesis, Duration patience) {
         Vertx vertx = Vertx.vertx();
@@ -43,6 +45,8 @@ public final class LaneOpening {
         } catch (TimeoutException late) {
             throw CommandFailure.unreachable(
                     "the ledger does not have all lanes after %d s; try again".formatted(patience.toSeconds()), late);
+        } catch (LedgerException failed) {
+            throw CommandFailure.unreachable("the lanes cannot be opened at %s: %s".formatted(nodes.stream().map(node -> node.api().toString()).collect(Collectors.joining(", ")), failed.getMessage()), failed);
         } finally {
             ledger.close();
             vertx.close().await();

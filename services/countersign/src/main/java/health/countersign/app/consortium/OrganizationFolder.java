@@ -1,5 +1,6 @@
 package health.countersign.app.consortium;
 
+import health.countersign.app.consortium.ServiceTokenSettings.KeySets;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -34,6 +35,7 @@ public final class OrganizationFolder {
     private final ConsortiumDocument document;
     private final Organization organization;
     private final int index;
+    private final ServiceTokenSettings calls;
     private final Optional<URI> login;
 
     /** @param index its place among the organizations of this machine, from 0 */
@@ -42,17 +44,19 @@ public final class OrganizationFolder {
             ConsortiumDocument document,
             Organization organization,
             int index,
+            ServiceTokenSettings calls,
             Optional<URI> login) {
         this.files = files;
         this.document = document;
         this.organization = organization;
         this.index = index;
+        this.calls = calls;
         this.login = login;
     }
 
     /** The same folder of programs whose people sign in at this address. */
     public OrganizationFolder signingInAt(URI address) {
-        return new OrganizationFolder(files, document, organization, index, Optional.of(address));
+        return new OrganizationFolder(files, document, organization, index, calls, Optional.of(address));
     }
 
     /** The program of the organization's own service: {@code medical}, {@code billing} or {@code insurance}. */
@@ -100,19 +104,19 @@ public final class OrganizationFolder {
     /** The same with other audiences. */
     void write(Backbone backbone, ProgramPorts ports, Audiences audiences) throws IOException {
         for (ProgramKind kind : ProgramKind.values()) {
-            YAML.writeValue(settings(kind).toFile(), tree(kind, backbone, ports, audiences));
+            YAML.writeValue(settings(kind).toFile(), tree(kind, backbone, ports, audiences, KeySets.COPIED));
         }
     }
 
     /**
-     * What {@link #write} writes into a program's settings file, for a program that needs no file. The files that the
-     * settings name are written.
+     * What {@link #write} writes into a program's settings file, for a program that needs no file, and stays on this
+     * machine: it finds the token keys of the others in their folders. The files that the settings name are written.
      */
     public Map<String, Object> tree(ProgramKind kind, Backbone backbone, ProgramPorts ports) throws IOException {
-        return tree(kind, backbone, ports, Audiences.ofOneMachine(files));
+        return tree(kind, backbone, ports, Audiences.ofOneMachine(files), KeySets.SHARED);
     }
 
-    private Map<String, Object> tree(ProgramKind kind, Backbone backbone, ProgramPorts ports, Audiences audiences)
+    private Map<String, Object> tree(ProgramKind kind, Backbone backbone, ProgramPorts ports, Audiences audiences, KeySets keySets)
             throws IOException {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("management", Map.of("port", ports.management(kind, index)));
@@ -128,7 +132,7 @@ public final class OrganizationFolder {
         }
         if (kind != ProgramKind.VALIDATOR) {
             tree.put("http", Map.of("port", ports.api(kind, index)));
-            tree.put("auth", kind == ProgramKind.SERVICE ? serviceAuth(ports, audiences) : streamAuth(audiences));
+            tree.put("auth", kind == ProgramKind.SERVICE ? serviceAuth(ports, audiences, keySets) : streamAuth(audiences));
         }
         return tree;
     }
@@ -161,10 +165,9 @@ public final class OrganizationFolder {
         tree.put("pace", Map.of("min-interval", backbone.betweenBatches().toMillis() + "ms"));
     }
 
-    private Map<String, Object> serviceAuth(ProgramPorts ports, Audiences audiences) throws IOException {
-        ServiceTokenSettings calls = new ServiceTokenSettings(files, document);
+    private Map<String, Object> serviceAuth(ProgramPorts ports, Audiences audiences, KeySets keySets) throws IOException {
         Map<String, Object> issuers = new LinkedHashMap<>(people());
-        issuers.putAll(calls.issuers(id()));
+        issuers.putAll(calls.issuers(id(), keySets));
         Map<String, Object> auth = new LinkedHashMap<>();
         auth.put("audience", audiences.service(id()));
         auth.put("issuers", issuers);

@@ -49,8 +49,21 @@ public interface ProgramPorts {
      * @throws IllegalArgumentException if there are not enough ports above it
      */
     static ProgramPorts from(int base) {
-        int kind = 100;
-        int management = 1_000;
+        return blocks(base, 100, 1_000);
+    }
+
+    /** The same if a hundred ports are enough for so many organizations, or else {@link #wide}. */
+    static ProgramPorts from(int base, int organizations) {
+        return organizations > 100 ? wide(base, organizations) : from(base);
+    }
+
+    /** With 500 ports or more for each kind; from the usual base on they leave out those of Kafka and the ledger. */
+    static ProgramPorts wide(int base, int organizations) {
+        int kind = Math.max(500, organizations);
+        return blocks(base, kind, 4 * kind);
+    }
+
+    private static ProgramPorts blocks(int base, int kind, int management) {
         int last = base + management + (ProgramKind.values().length + 1) * kind;
         if (base < 1 || last > 65_535) {
             throw new IllegalArgumentException("the first port must be between 1 and " + (65_535 - last + base));

@@ -1,5 +1,8 @@
 package health.countersign.app.consortium;
 
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Set;
 import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Organization;
@@ -25,6 +28,16 @@ final class ServiceTokenSettings {
 
     private final ConsortiumFiles files;
     private final ConsortiumDocument document;
+    private final Set<OrganizationId> published = new HashSet<>();
+    private final Map<OrganizationId, LocalIssuer> issuersHere = new HashMap<>();
+
+    /** Where a service finds the public keys of the others' tokens. */
+    enum KeySets {
+        /** In its own folder, which can then go anywhere. */
+        COPIED,
+        /** In the folder of each: 200 organizations need 200 files, not 39,800. */
+        SHARED
+    }
 
     ServiceTokenSettings(ConsortiumFiles files, ConsortiumDocument document) {
         this.files = files;
@@ -50,29 +63,38 @@ final class ServiceTokenSettings {
         return outbound;
     }
 
-    /** Whose tokens an organization's service takes besides those of people, by name; their keys go into its folder. */
-    Map<String, Object> issuers(OrganizationId organization) throws IOException {
+    /** Whose tokens an organization's service takes besides those of people, by name. */
+    Map<String, Object> issuers(OrganizationId organization, KeySets keySets) throws IOException {
         Map<String, Object> issuers = new LinkedHashMap<>();
         for (Organization each : document.organizations()) {
             OrganizationId other = each.id();
             if (!other.equals(organization)) {
-                String name = issuer(other);
-                Path keys = keySet(files, organization, other);
-                if (Files.exists(files.keys(other))) {
-                    local(files, other).publish(keys);
-                }
-                issuers.put(
-                        name,
-                        Map.of(
-                                "issuer",
-                                name,
-                                "jwks",
-                                keys.getFileName().toString(),
-                                "organizations",
-                                List.of(other.value())));
+                Path keys = keySets == KeySets.SHARED ? shared(other) : copied(other, organization);
+                String jwks = files.organization(organization).relativize(keys).toString();
+                issuers.put(issuer(other), Map.of("issuer", issuer(other), "jwks", jwks, "organizations", List.of(other.value())));
             }
         }
         return issuers;
+    }
+
+    private Path shared(OrganizationId of) throws IOException {
+        Path file = keySet(files, of, of);
+        if (published.add(of)) {
+            local(files, of).publish(file);
+        }
+        return file;
+    }
+
+    /** Those of an organization whose folder is on another machine were {@linkplain #accept put there} before. */
+    private Path copied(OrganizationId of, OrganizationId at) throws IOException {
+        Path file = keySet(files, at, of);
+        if (Files.exists(files.keys(of))) {
+            if (!issuersHere.containsKey(of)) {
+                issuersHere.put(of, local(files, of));
+            }
+            issuersHere.get(of).publish(file);
+        }
+        return file;
     }
 
     /** Puts into an organization's folder the public keys of those whose folders are on other machines. */

@@ -144,6 +144,35 @@ class AmendingTest {
     }
 
     @Test
+    void partnersAreGivenKeptAndTakenAway() {
+        as("clinic", "amend --usual-partners").is(Exit.USAGE, "the first amendment is still to be made");
+        first();
+        as("clinic", "amend --partners clinic=hospital-a").is(Exit.USAGE, "hospital-a, hospital-b could open no card");
+        as("clinic", "amend --usual-partners --partners insurer=clinic").is(Exit.USAGE, "insurer does not write");
+        as("clinic", "amend --usual-partners --no-partners").is(Exit.USAGE, "cannot be used with");
+
+        String fingerprint = as("clinic", "amend --usual-partners --partners clinic=hospital-b,hospital-a")
+                .is(Exit.OK,
+                        "clinic opens its cards with hospital-a, hospital-b (they cannot write and approve billing, ",
+                        "hospital-a opens its cards with billing-office, hospital-b, insurer, instead of all members")
+                .fingerprint();
+        agree("@data/amendment.json", fingerprint, "clinic", "insurer", "hospital-a");
+
+        assertThat(as("clinic", "amend --policy medical=all(role:medical)").is(Exit.OK).text()).doesNotContain("partners", "opens");
+        as("clinic", "amend --remove hospital-a").is(Exit.OK, "clinic opens its cards with hospital-b (");
+        as("clinic", "amend --remove hospital-b").is(Exit.USAGE, "hospital-a could open no card");
+        as("clinic", "amend --no-partners").is(Exit.OK, "Nobody has partners any more");
+    }
+
+    @Test
+    void lanesCannotBeOpenedWhereNoLedgerAnswers() {
+        String nowhere = "http://127.0.0.1:" + service.port();
+        founded.lanes().forEach(lane -> service.instead.put("/api/v1/transactions/" + lane, "no ledger"));
+
+        run("consortium open @data --ledger " + nowhere).is(Exit.UNREACHABLE, "cannot be opened at " + nowhere);
+    }
+
+    @Test
     void keysThatWereMadeTwiceStillSignTheFirstDraft() throws IOException {
         first();
         String fingerprint = as("clinic", "amend --new-keys --out @one.json")

@@ -1,5 +1,7 @@
 package health.countersign.app.consortium;
 
+import health.countersign.member.founding.Terms;
+import health.countersign.domain.ConsortiumDocument;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -64,6 +66,36 @@ class AgreementFileTest {
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining("4 of (lab, ward, desk)");
         assertThat(files.consortium()).doesNotExist();
+    }
+
+    @Test
+    void aNumberThatIsTooLargeIsToldWithTheLimit() throws Exception {
+        Path file = write(AGREEMENT.replace("2 of (lab", "65 of (lab"));
+
+        assertThatThrownBy(() -> AgreementFile.read(file)).hasMessageContainingAll("/seal", "1 to 64");
+    }
+
+    @Test
+    void partnersAreSignedAndTheSealPolicyMayBeLeftOut() throws Exception {
+        Agreement agreement = AgreementFile.read(write(AGREEMENT.replace(
+                "\"seal\": \"2 of (lab, ward, desk)\"",
+                "\"partners\": {\"ward\": [\"lab\", \"desk\"], \"lab\": [\"ward\"]}")));
+
+        ConsortiumDocument document = ConsortiumFolder.make(new ConsortiumFiles(directory.resolve("data")), agreement).consortium().document();
+
+        assertThat(document.sealPolicy().text()).isEqualTo("2 of (desk, lab, ward)");
+        assertThat(Terms.partners(document)).anyMatch(line -> line.matches(" +ward +desk, lab"));
+    }
+
+    @Test
+    void partnersThatAreRefusedLeaveNothingBehind() throws Exception {
+        Agreement agreement = AgreementFile.read(write(AGREEMENT.replace("\"lanes\"", "\"partners\": {\"ward\": [\"lab\"]}, \"lanes\"")));
+        ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
+
+        assertThatThrownBy(() -> ConsortiumFolder.make(files, agreement))
+                .isInstanceOf(CommandFailure.class)
+                .hasMessageContaining("lab could open no card");
+        assertThat(files.directory()).isEmptyDirectory();
     }
 
     private Path write(String text) throws Exception {
