@@ -58,6 +58,7 @@ class KilledProgramIT {
         String cardBefore;
         try (LaptopChild program = LaptopChild.start(files, output);
                 Visit visit = new Visit(files)) {
+            assertThat(visit.listenAsAuthors().version().version()).as("the first start amends").isEqualTo(2);
             ChangeStream stream = follow(files, visit, "start", before);
             killedCard = openAndCommit(visit.clients());
             // The stream may tell of a commit before this organization's view has it.

@@ -40,6 +40,13 @@ class LabMainTest extends HelpTextTest {
     }
 
     @Test
+    void loadRefusesANumberOfOrganizationsThatItCannotStart() {
+        assertThat(run("load", "--organizations", "4")).isEqualTo(Exit.USAGE);
+        assertThat(run("load", "--organizations", "60", "--dir", "data")).isEqualTo(Exit.USAGE);
+        assertThat(err.toString()).contains("5 to 400 organizations", "either --organizations or --dir");
+    }
+
+    @Test
     void demoRefusesADirectoryWithoutBundles(@TempDir Path directory) {
         assertThat(run("demo", "--input", directory.toString())).isEqualTo(Exit.USAGE);
         assertThat(err.toString()).contains("no FHIR bundles");

@@ -21,7 +21,7 @@ final class LaptopChild implements AutoCloseable {
 
     /** Starts it on this directory and waits until it is up. */
     static LaptopChild start(ConsortiumFiles files, Path output) throws IOException {
-        Files.deleteIfExists(files.addresses());
+        int before = Files.exists(output) ? Files.readString(output).length() : 0;
         Process process = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx1g",
@@ -36,7 +36,7 @@ final class LaptopChild implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
                 .start();
-        await().atMost(PATIENCE).until(() -> Files.exists(files.addresses()) || !process.isAlive());
+        await().atMost(PATIENCE).until(() -> Files.readString(output).indexOf("up after", before) >= 0 || !process.isAlive());
         if (!process.isAlive()) {
             throw new IOException("the program ended: " + Files.readString(output));
         }

@@ -1,5 +1,15 @@
 package health.countersign.app.demo;
 
+import health.countersign.app.client.Reply;
+import health.countersign.json.JsonLimits;
+import health.countersign.json.StrictJson;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Fields;
+import health.countersign.domain.Amendment;
+import health.countersign.domain.OrganizationId;
+import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import health.countersign.app.attack.Cast;
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.client.ChangeStream;
@@ -24,17 +34,19 @@ import java.time.Duration;
 /** A visitor of a running consortium, with a Vert.x of its own: everything it does goes through public endpoints. */
 public final class Visit implements AutoCloseable {
     private static final long PATIENCE_NANOS = Duration.ofMinutes(3).toNanos();
+    private static final JsonLimits AMENDMENTS = JsonLimits.ofBytes(64_000_000);
 
     private final Vertx vertx = Vertx.vertx();
     private final BigchainDbLedger ledger;
     private final Members members;
-    private final ChangeStream stream;
+    private final LocalTokens issuer;
+    private final Map<OrganizationId, ChangeStream> streams = new HashMap<>();
     private final ConsortiumClients clients;
 
     /** Comes in where a consortium runs, and begins to listen. */
     public Visit(ConsortiumFiles files) throws IOException {
         Addresses addresses = Addresses.read(files.addresses());
-        LocalTokens issuer = LocalTokens.of(files);
+        issuer = LocalTokens.of(files);
         Consortium consortium = ConsortiumFile.read(files.consortium(), Ed25519.preferred());
         Tokens tokens = new Tokens((caller, service) -> issuer.tokenAt(service, caller, "demo", Scopes.ALL));
         Cast cast = Cast.of(consortium.document());
@@ -45,14 +57,23 @@ public final class Visit implements AutoCloseable {
         members = new Members(vertx, addresses.services(), tokens);
         Retrying retrying = new Retrying(vertx, PATIENCE_NANOS);
         clients = new ConsortiumClients(vertx, consortium, addresses, files, members, retrying, outcomes, ledger);
-        stream = ChangeStream.follow(
-                        vertx,
-                        addresses.notification(),
-                        () -> issuer.watching(cast.author(), "demo", Scopes.ALL),
-                        new JsonObject(),
-                        ChangeStream.NOW,
-                        outcomes)
-                .await();
+        listen(cast.author());
+    }
+
+    private void listen(OrganizationId organization) {
+        streams.computeIfAbsent(organization, id -> ChangeStream.follow(vertx, clients.addresses().notification(), () -> issuer.watching(id, "demo", Scopes.ALL), new JsonObject(), ChangeStream.NOW, clients.outcomes()).await());
+    }
+
+    /** Where members have partners nobody hears of all cards, so each author listens; gives the document in force. */
+    public ConsortiumDocument listenAsAuthors() {
+        Cast founders = Cast.of(clients.consortium().document());
+        Reply reply = clients.retrying().send(() -> members.of(founders.author()).get("/v1/consortium/amendments")).await();
+        List<Amendment> amendments = reply.isDone()
+                ? Fields.of(StrictJson.read(reply.body().getBytes(), AMENDMENTS)).list("amendments", Amendment::of)
+                : List.of();
+        ConsortiumDocument document = amendments.isEmpty() ? founders.document() : amendments.get(amendments.size() - 1).document();
+        founders.medical().stream().filter(document.partners()::containsKey).forEach(this::listen);
+        return document;
     }
 
     public ConsortiumClients clients() {
@@ -61,7 +82,7 @@ public final class Visit implements AutoCloseable {
 
     @Override
     public void close() {
-        stream.close();
+        streams.values().forEach(ChangeStream::close);
         members.close();
         ledger.close();
         vertx.close().await();

@@ -1,5 +1,6 @@
 package health.countersign.app.load;
 
+import java.util.function.Predicate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -13,25 +14,27 @@ import javax.management.ObjectName;
 
 /**
  * What costs by the piece, in this process since it was begun: how often its threads woke up, as far as they still
- * live, and how many requests a broker in it had. Nothing is known where there is none of Linux's {@code /proc}.
+ * live, how many requests a broker in it had, and how many bytes it got for the event log. Of threads nothing is known
+ * where there is none of Linux's {@code /proc}.
  */
 final class Activity {
     private static final Path THREADS = Path.of("/proc/self/task");
     private static final String WAKE_UPS = "voluntary_ctxt_switches:";
     private static final String REQUESTS = "kafka.network:type=RequestMetrics,name=RequestsPerSec,*";
+    private static final String LOG_BYTES = "kafka.server:type=BrokerTopicMetrics,name=BytesInPerSec,topic=countersign*";
 
     private final Counts begun = Counts.now();
 
     /** From the start of the process, or between two times. */
-    record Counts(long wakeUps, long requests) {
+    record Counts(long wakeUps, long requests, long logBytes) {
         private static Counts now() {
-            return new Counts(countWakeUps(), countRequests());
+            return new Counts(countWakeUps(), countRequests(), countLogBytes());
         }
     }
 
     Counts sinceBegun() {
         Counts now = Counts.now();
-        return new Counts(now.wakeUps() - begun.wakeUps(), now.requests() - begun.requests());
+        return new Counts(now.wakeUps() - begun.wakeUps(), now.requests() - begun.requests(), now.logBytes() - begun.logBytes());
     }
 
     private static long countWakeUps() {
@@ -58,19 +61,28 @@ final class Activity {
         }
     }
 
+    /** Kafka counts fetches twice: all of them, and those of consumers. */
     private static long countRequests() {
+        return count(REQUESTS, type -> !type.getKeyProperty("request").equals("FetchConsumer"));
+    }
+
+    /** The validators' own state is nothing that an organization reads. */
+    private static long countLogBytes() {
+        return count(LOG_BYTES, type -> !type.getKeyProperty("topic").endsWith("-changelog"));
+    }
+
+    private static long count(String meters, Predicate<ObjectName> counts) {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         try {
-            long requests = 0;
-            for (ObjectName type : server.queryNames(new ObjectName(REQUESTS), null)) {
-                // Kafka counts fetches twice: all of them, and those of consumers.
-                if (!type.getKeyProperty("request").equals("FetchConsumer")) {
-                    requests += (Long) server.getAttribute(type, "Count");
+            long sum = 0;
+            for (ObjectName type : server.queryNames(new ObjectName(meters), null)) {
+                if (counts.test(type)) {
+                    sum += (Long) server.getAttribute(type, "Count");
                 }
             }
-            return requests;
+            return sum;
         } catch (JMException e) {
-            throw new IllegalStateException("the broker's requests cannot be counted", e);
+            throw new IllegalStateException("the broker's meters cannot be read", e);
         }
     }
 }

@@ -11,13 +11,14 @@ import java.util.Map;
  * @param signatures of one change
  * @param activity of this process meanwhile
  * @param ledger what was written to it meanwhile
+ * @param organizations how many share the work
  */
 public record LoadResult(
         Measured measured,
         Map<String, Double> cpuSeconds,
         SignatureCost signatures,
         Activity.Counts activity,
-        LedgerBytes.Written ledger) {
+        LedgerBytes.Written ledger, int organizations) {
     /** Whether everything was confirmed and nothing piled up. */
     public boolean held() {
         return measured.held();
@@ -56,17 +57,22 @@ public record LoadResult(
                 "CPU %-16s %.1f s, %.2f s for 1,000 changes".formatted(process, seconds, 1_000 * seconds / confirmed)));
         // A consortium that runs elsewhere has its broker there, too: this process says nothing of it then.
         if (activity.wakeUps() > 0 && activity.requests() > 0) {
-            lines.add("for each change      threads of this process woke up %,d times, its broker had %,d requests"
-                    .formatted(activity.wakeUps() / confirmed, activity.requests() / confirmed));
-            double each = cpuSeconds.values().stream()
-                            .mapToDouble(seconds -> 1_000 * seconds)
-                            .sum()
-                    / confirmed;
-            lines.add("signatures alone     need %.1f s for 1,000 changes; all that was done took %.0f times as much"
-                    .formatted(signatures.milliseconds(), each / signatures.milliseconds()));
+            lines.addAll(inThisProcess(confirmed));
         }
         lines.add("ledger               %,d bytes for each change, %.1f changes in a transaction"
                 .formatted(ledger.bytes() / confirmed, (double) confirmed / Math.max(1, ledger.transactions())));
         return lines;
+    }
+
+    private List<String> inThisProcess(int confirmed) {
+        double each = cpuSeconds.values().stream().mapToDouble(seconds -> 1_000 * seconds).sum() / confirmed;
+        return List.of(
+                "for each change      threads of this process woke up %,d times, its broker had %,d requests"
+                        .formatted(activity.wakeUps() / confirmed, activity.requests() / confirmed),
+                "signatures alone     need %.1f s for 1,000 changes; all that was done took %.0f times as much"
+                        .formatted(signatures.milliseconds(), each / signatures.milliseconds()),
+                "each organization    %.2f ms of processor time for a change: %.0f ms, shared by %d"
+                        .formatted(each / organizations, each, organizations),
+                "event log            %,d bytes for each change".formatted(activity.logBytes() / confirmed));
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.app.load;
 
+import health.countersign.domain.ConsortiumDocument;
 import health.countersign.app.attack.Cast;
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.console.CommandFailure;
@@ -24,15 +25,20 @@ public final class LoadRun {
     private static final double STEP = 1.25;
 
     private final ConsortiumClients clients;
+    private final ConsortiumDocument document;
     private final Console console;
     private final LoadSettings settings;
     private final List<Long> processes;
     private final Caller caller;
     private List<Card> cards = List.of();
 
-    /** @param processes whose processor time is counted besides that of this one */
-    public LoadRun(ConsortiumClients clients, Console console, LoadSettings settings, List<Long> processes) {
+    /**
+     * @param document the one in force
+     * @param processes whose processor time is counted besides that of this one
+     */
+    public LoadRun(ConsortiumClients clients, ConsortiumDocument document, Console console, LoadSettings settings, List<Long> processes) {
         this.clients = clients;
+        this.document = document;
         this.console = console;
         this.settings = settings;
         this.processes = List.copyOf(processes);
@@ -79,13 +85,19 @@ public final class LoadRun {
         ProcessorTime processorTime = ProcessorTime.of(processes);
         Activity activity = new Activity();
         Measured measured = send("load", settings.changes(), rate);
+        int organizations = document.organizations().size();
         return new LoadResult(
                 measured,
                 processorTime.seconds(),
-                SignatureCost.measure(
-                        clients.consortium().document().organizations().size()),
+                SignatureCost.measure(parties(), organizations),
                 activity.sinceBegun(),
-                await(ledger.written(), PATIENCE_SECONDS));
+                await(ledger.written(), PATIENCE_SECONDS),
+                organizations);
+    }
+
+    /** Of a card, on average. */
+    private double parties() {
+        return document.partners().values().stream().mapToInt(partners -> partners.size() + 1).average().orElse(document.organizations().size());
     }
 
     private Measured send(String task, int changes, double rate) throws Exception {

@@ -7,8 +7,8 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 
 /**
- * What the signatures of one change cost on this machine, if nothing else is done: its author and every other
- * organization sign once. Each verifies what the others signed; validator and notification service verify everything.
+ * What the signatures of one change cost on this machine, if nothing else is done: every party of its card signs
+ * once. Each organization verifies what the others signed; validator and notification service verify everything.
  *
  * @param milliseconds of processor time
  */
@@ -18,7 +18,7 @@ record SignatureCost(double milliseconds) {
     private static final double MILLION = 1e6;
 
     /** Measures it now; takes some tenths of a second. */
-    static SignatureCost measure(int organizations) {
+    static SignatureCost measure(double parties, int organizations) {
         Ed25519 ed25519 = Ed25519.preferred();
         SigningKey key = ed25519.signingKey(Ed25519.newSeed());
         long begun = processorTime();
@@ -33,8 +33,8 @@ record SignatureCost(double milliseconds) {
             }
         }
         long verified = processorTime();
-        int verifications = organizations * (organizations - 1 + SERVICES);
-        double nanos = organizations * (double) (signed - begun) + verifications * (double) (verified - signed);
+        double verifications = parties * (organizations - 1 + SERVICES);
+        double nanos = parties * (double) (signed - begun) + verifications * (double) (verified - signed);
         return new SignatureCost(nanos / TIMES / MILLION);
     }
 

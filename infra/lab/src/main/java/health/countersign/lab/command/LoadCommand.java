@@ -44,6 +44,7 @@ import picocli.CommandLine.Spec;
             "  countersign load --cards 1 --rate 200",
             "  countersign load --find-rate --rate 100 --changes 4000",
             "  countersign load --fhir 32 --cards 50 --warm-up 2000 --changes 4000",
+            "  countersign load --organizations 60 --rate 15 --warm-up 600 --changes 600",
             "  countersign load --real-ledger --rate 400 --changes 20000",
             "  countersign load --dir data --process 4711"
         },
@@ -115,6 +116,13 @@ public final class LoadCommand implements Callable<Integer> {
     private Optional<Integer> fhirClients = Optional.empty();
 
     @Option(
+            names = "--organizations",
+            paramLabel = "N",
+            description = "Start so many, 5 to 400: a fifth are billing offices and a fifth insurers. Five seal, and "
+                    + "each card has four parties. Default: five that are parties of every card.")
+    private Optional<Integer> organizations = Optional.empty();
+
+    @Option(
             names = "--dir",
             paramLabel = "DIR",
             description = "Directory of a running consortium. Default: start one for the measurement.")
@@ -140,51 +148,63 @@ public final class LoadCommand implements Callable<Integer> {
             if (realLedger) {
                 throw CommandFailure.usage("use either --real-ledger or --dir, not both");
             }
+            if (organizations.isPresent()) {
+                throw CommandFailure.usage("use either --organizations or --dir, not both");
+            }
             return measure(console, settings, new ConsortiumFiles(directory), Optional.empty());
         }
+        Agreement founders = founders();
         Path place = Files.createTempDirectory("countersign-load-");
         ConsortiumFiles files = new ConsortiumFiles(place);
         LogFile.to(files.log(), parent.verbose());
         try {
-            return realLedger ? onRealLedger(console, settings, files) : onLaptop(console, settings, files);
+            return realLedger ? onRealLedger(console, settings, files, founders) : onLaptop(console, settings, files, founders);
         } finally {
             LogFile.quiet(false);
             Temporary.remove(place);
         }
     }
 
-    private int onLaptop(Console console, LoadSettings settings, ConsortiumFiles files) throws Exception {
+    private Agreement founders() {
+        try {
+            return organizations.map(Agreement::trial).orElseGet(Agreement::laptop).withLanes(1);
+        } catch (IllegalArgumentException wrong) {
+            throw CommandFailure.usage("--organizations: " + wrong.getMessage());
+        }
+    }
+
+    private int onLaptop(Console console, LoadSettings settings, ConsortiumFiles files, Agreement founders) throws Exception {
         LaptopSettings laptop =
-                new LaptopSettings(files, LaptopPorts.free(), Agreement.laptop().withLanes(1));
+                new LaptopSettings(files, LaptopPorts.free(), founders);
         try (Laptop running = Starting.start(console, laptop)) {
             return measure(console, settings, running.files(), Optional.empty());
         }
     }
 
     /** The same consortium twice on the same node: what differs is how many changes a transaction may have. */
-    private int onRealLedger(Console console, LoadSettings settings, ConsortiumFiles files) throws Exception {
+    private int onRealLedger(Console console, LoadSettings settings, ConsortiumFiles files, Agreement founders) throws Exception {
         try (RealLedger ledger = RealLedger.start(files.ledger(), console)) {
             processes.addAll(ledger.processes());
             LoadResult single;
-            try (Laptop running = Starting.start(console, on(ledger, files, ONE_BY_ONE));
+            try (Laptop running = Starting.start(console, on(ledger, files, founders, ONE_BY_ONE));
                     Visit visit = new Visit(running.files())) {
                 console.note("one change in each transaction");
                 single = begun(console, settings.few(), visit).measure();
             }
-            try (Laptop running = Starting.start(console, on(ledger, files, BATCHES))) {
+            try (Laptop running = Starting.start(console, on(ledger, files, founders, BATCHES))) {
                 console.note("batches");
                 return measure(console, settings, running.files(), Optional.of(single));
             }
         }
     }
 
-    private static LaptopSettings on(RealLedger ledger, ConsortiumFiles files, Map<String, String> validator) {
+    private static LaptopSettings on(RealLedger ledger, ConsortiumFiles files, Agreement founders, Map<String, String> validator) {
         return new LaptopSettings(
-                files, LaptopPorts.free(), Agreement.laptop().withLanes(1), Optional.of(ledger.address()), validator);
+                files, LaptopPorts.free(), founders, Optional.of(ledger.address()), validator);
     }
 
     private LoadRun begun(Console console, LoadSettings settings, Visit visit) throws Exception {
-        LoadRun run = new LoadRun(visit.clients(), console, settings, processes);
+        LoadRun run = new LoadRun(visit.clients(), visit.listenAsAuthors(), console, settings, processes);
         run.begin();
         return run;
     }
@@ -203,6 +223,7 @@ public final class LoadCommand implements Callable<Integer> {
                             Ed25519.preferred().provider(),
                             Runtime.getRuntime().availableProcessors()));
             if (fhirClients.isPresent()) {
+                visit.listenAsAuthors();
                 new FhirLoad(visit.clients(), console, settings).run(fhirClients.get());
                 return Exit.OK;
             }

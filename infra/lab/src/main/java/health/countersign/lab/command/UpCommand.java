@@ -1,5 +1,7 @@
 package health.countersign.lab.command;
 
+import health.countersign.app.laptop.FirstAmendment;
+import java.nio.file.Files;
 import health.countersign.app.cluster.Copies;
 import health.countersign.app.command.DirectoryOption;
 import health.countersign.app.console.CommandFailure;
@@ -32,7 +34,8 @@ import picocli.CommandLine.Spec;
                     + "run in one JVM. With --processes, --copies or --cluster, each program runs as a separate "
                     + "process and stops with this one.",
             "All data is in one directory. Start again in the same directory to continue. Press Ctrl-C to "
-                    + "stop. Acknowledged changes survive a crash or a kill."
+                    + "stop. Acknowledged changes survive a crash or a kill.",
+            "The first start also makes the first amendment, with the recovery keys in the directory."
         },
         footer = {
             "  countersign up",
@@ -60,7 +63,8 @@ public final class UpCommand implements Callable<Integer> {
             names = "--consortium",
             paramLabel = "FILE",
             description = "File with the founders' agreement, for the first start (JSON with id, founders, sections, "
-                    + "seal, lanes and ledger). Default: two hospitals, a clinic, a billing office and an insurer.")
+                    + "seal, partners, lanes and ledger). Default: two hospitals, a clinic, a billing office and an "
+ + "insurer.")
     private Path agreement;
 
     @Option(
@@ -129,7 +133,8 @@ public final class UpCommand implements Callable<Integer> {
     private void run(Console console, Agreement founders, Stop stop) {
         ConsortiumFiles files = directory.files();
         LogFile.to(files.log(), parent.verbose());
-        try (Laptop laptop = Starting.start(console, new LaptopSettings(files, ports(), founders))) {
+        Runnable amending = amending(console, files);
+        try (Laptop laptop = Starting.start(console, new LaptopSettings(files, ports(), founders), amending)) {
             Welcome.lines(laptop).forEach(console::line);
             stop.await();
             console.note("stopping");
@@ -139,17 +144,30 @@ public final class UpCommand implements Callable<Integer> {
     private void runApart(Console console, Agreement founders, Stop stop) throws Exception {
         ConsortiumFiles files = cluster == null ? directory.files() : ofCluster();
         LogFile.to(files.log(), parent.verbose());
+        Runnable amending = amending(console, files);
         try (SeparatePrograms programs = new SeparatePrograms(console, files, copies())) {
             if (cluster == null) {
                 programs.start(founders, ports());
             } else {
                 programs.start(ClusterCommand.find(cluster), founders, ports());
             }
+            amending.run();
             programs.lines().forEach(console::line);
             Welcome.lines(files, Addresses.read(files.addresses())).forEach(console::line);
             stop.await();
             console.note("stopping");
         }
+    }
+
+    /** Asked before the start. A consortium that is there may be one whose owners want to go back to a release. */
+    private static Runnable amending(Console console, ConsortiumFiles files) {
+        if (Files.exists(files.consortium())) {
+            return () -> {};
+        }
+        return () -> {
+            FirstAmendment.make(files);
+            console.note("made the first amendment");
+        };
     }
 
     /** All that is on a cluster belongs to one consortium, so it is kept there. */

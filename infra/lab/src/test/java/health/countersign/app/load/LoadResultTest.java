@@ -8,8 +8,15 @@ import org.junit.jupiter.api.Test;
 class LoadResultTest {
     @Test
     void theSignaturesAreComparedWithTheWholeOnlyWhereThatRunsInThisProcess() {
-        assertThat(lines(new Activity.Counts(10, 10))).anyMatch(line -> line.startsWith("signatures alone"));
-        assertThat(lines(new Activity.Counts(10, 0))).noneMatch(line -> line.startsWith("signatures alone"));
+        assertThat(lines(new Activity.Counts(10, 10, 9_000))).anyMatch(line -> line.startsWith("signatures alone"));
+        assertThat(lines(new Activity.Counts(10, 0, 0))).noneMatch(line -> line.startsWith("signatures alone"));
+    }
+
+    @Test
+    void eachOrganizationHasItsShareOfTheProcessorTime() {
+        assertThat(lines(new Activity.Counts(10, 10, 900)))
+                .anyMatch(line -> line.matches("each organization +2[.,]00 ms .* 100 ms, shared by 50"))
+                .anyMatch(line -> line.matches("event log +900 bytes .*"));
     }
 
     @Test
@@ -18,7 +25,7 @@ class LoadResultTest {
 
         measured.refuse();
 
-        assertThat(lines(measured, new Activity.Counts(10, 10)))
+        assertThat(lines(measured, new Activity.Counts(10, 10, 9_000)))
                 .anyMatch(line -> line.startsWith("refused"))
                 .anyMatch(line -> line.matches("queue +held, .*"));
     }
@@ -29,7 +36,7 @@ class LoadResultTest {
 
     private static Iterable<String> lines(Measured measured, Activity.Counts activity) {
         return new LoadResult(
-                        measured, Map.of("java 1", 0.1), new SignatureCost(2), activity, new LedgerBytes.Written(1, 1))
+                        measured, Map.of("java 1", 0.1), new SignatureCost(2), activity, new LedgerBytes.Written(1, 1), 50)
                 .lines();
     }
 }

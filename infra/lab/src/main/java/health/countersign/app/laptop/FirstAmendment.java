@@ -1,0 +1,123 @@
+package health.countersign.app.laptop;
+
+import health.countersign.app.client.Members;
+import health.countersign.app.client.Reply;
+import health.countersign.app.client.Retrying;
+import health.countersign.app.client.Tokens;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.consortium.Addresses;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.Scopes;
+import health.countersign.domain.Amendment;
+import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.Consortium.MemberSignature;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.OrganizationId;
+import health.countersign.ledger.ConsortiumFile;
+import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.SigningKey;
+import health.countersign.member.charter.Drafting;
+import health.countersign.member.charter.OfflineKeys;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Makes the first amendment of a running consortium that has the recovery keys of all members in its directory. */
+public final class FirstAmendment {
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final long FIRST_PAUSE_MILLISECONDS = 20;
+    private static final long LONGEST_PAUSE_MILLISECONDS = 500;
+
+    private final Vertx vertx;
+    private final Members members;
+    private final Retrying retrying;
+    private final long begun = System.nanoTime();
+
+    private FirstAmendment(Vertx vertx, Members members) {
+        this.vertx = vertx;
+        this.members = members;
+        this.retrying = new Retrying(vertx, PATIENCE.toNanos());
+    }
+
+    /**
+     * Makes it, unless it is made, and blocks until every service has seen all lanes enter it.
+     *
+     * @throws CommandFailure if a key is missing, a service refuses, or it takes more than five minutes
+     */
+    public static void make(ConsortiumFiles files) {
+        LocalTokens issuer = LocalTokens.of(files);
+        Tokens tokens = new Tokens((caller, service) -> issuer.tokenAt(service, caller, "first-amendment", Scopes.ALL));
+        Vertx vertx = Vertx.vertx();
+        try (Members members =
+                new Members(vertx, Addresses.read(files.addresses()).services(), tokens)) {
+            Epoch founded = Epoch.first(ConsortiumFile.read(files.consortium(), Ed25519.preferred()));
+            new FirstAmendment(vertx, members).make(files, founded);
+        } catch (IOException unreadable) {
+            throw failure(unreadable.toString(), unreadable);
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    private void make(ConsortiumFiles files, Epoch founded) throws IOException {
+        OrganizationId first = founded.members().get(0);
+        if (!isEntered(first)) {
+            Buffer amendment = Buffer.buffer(CanonicalJson.bytes(signed(files, founded).tree()));
+            ask(first, () -> members.of(first).post("/v1/consortium/amendments", amendment, Optional.empty()));
+        }
+        founded.members().forEach(this::awaitEntered);
+    }
+
+    private static Amendment signed(ConsortiumFiles files, Epoch founded) throws IOException {
+        Amendment amendment = new Drafting(founded).amendment();
+        byte[] bytes = amendment.signedBytes();
+        List<MemberSignature> signatures = new ArrayList<>();
+        for (OrganizationId member : founded.members()) {
+            Path offline = files.offline().resolve(member.value());
+            SigningKey key = new OfflineKeys(member, offline, Ed25519.preferred())
+                    .of(founded.document())
+                    .orElseThrow(() -> failure("the recovery key of %s is not in %s".formatted(member, offline), null));
+            signatures.add(new MemberSignature(member, key.sign(bytes)));
+        }
+        return amendment.signedBy(signatures);
+    }
+
+    private void awaitEntered(OrganizationId member) {
+        long pause = FIRST_PAUSE_MILLISECONDS;
+        while (!isEntered(member)) {
+            if (System.nanoTime() - begun > PATIENCE.toNanos()) {
+                throw failure("%s has not seen all lanes enter it in time".formatted(member), null);
+            }
+            vertx.timer(pause).await();
+            pause = Math.min(pause + FIRST_PAUSE_MILLISECONDS, LONGEST_PAUSE_MILLISECONDS);
+        }
+    }
+
+    private boolean isEntered(OrganizationId member) {
+        return ask(member, () -> members.of(member).get("/v1/consortium/status")).json().getJsonArray("lanes").stream()
+                .allMatch(lane -> ((JsonObject) lane).getLong("version") > 1);
+    }
+
+    private Reply ask(OrganizationId member, Supplier<Future<Reply>> request) {
+        Reply reply = retrying.send(request)
+                .recover(away -> Future.failedFuture(failure("the service of %s does not answer".formatted(member), away)))
+                .await();
+        if (!reply.isDone()) {
+            throw failure("the service of %s says: %s".formatted(member, reply.problem()), null);
+        }
+        return reply;
+    }
+
+    private static CommandFailure failure(String why, Throwable cause) {
+        return CommandFailure.unreachable("could not make the first amendment: " + why, cause);
+    }
+}
