@@ -199,7 +199,7 @@ class EpochVerifierTest {
 
     @Test
     void anUnknownFormEndsTheLane() {
-        lane.enter(FIRST.amend().forms("groups").agreed()).add(addition(FIRST, CLINIC));
+        lane.enter(FIRST.amend().forms("unheard-of").agreed()).add(addition(FIRST, CLINIC));
 
         assertThat(flaws(lane)).containsExactly("unknown-form");
         assertThat(verifier.judgeLane(0, lane.transactions()).standing()).isEqualTo(1);

@@ -30,6 +30,7 @@ import health.countersign.domain.Signature;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -168,6 +169,41 @@ public final class LaptopEpoch {
         Touch card = new Touch(TouchKey.structural(base.card(), TouchKey.CARD), Optional.of(ChangeId.of(base)));
         Handover handover = new Handover(Stream.of(next).sorted().toList(), true);
         return header(base.card(), base.newParties().orElseThrow(), author, Stream.of(card), Optional.of(handover));
+    }
+
+    /** These as a group: each gets a commitment of its own, and requires the one before it. */
+    public static List<Header> together(Header... headers) {
+        List<Digest> group =
+                Stream.of(headers).map(header -> Digest.of(Ed25519.newSeed())).toList();
+        Additions additions = new Additions(Optional.empty(), List.of(), group, Optional.empty());
+        List<Header> all = new ArrayList<>();
+        for (Header header : headers) {
+            List<ChangeId> before = all.isEmpty() ? List.of() : List.of(ChangeId.of(all.get(all.size() - 1)));
+            all.add(with(header, group.get(all.size()), before, additions));
+        }
+        return all;
+    }
+
+    /** The same header in version 2. */
+    public static Header with(Header header, Additions additions) {
+        return with(header, header.commitment(), header.requires(), additions);
+    }
+
+    private static Header with(Header of, Digest commitment, List<ChangeId> requires, Additions additions) {
+        return new Header(
+                of.consortium(),
+                of.card(),
+                of.section(),
+                of.author(),
+                of.parties(),
+                of.touches(),
+                requires,
+                commitment,
+                of.content(),
+                of.policy(),
+                of.deadline(),
+                of.nonce(),
+                additions);
     }
 
     private Header header(

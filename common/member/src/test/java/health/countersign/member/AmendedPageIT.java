@@ -7,19 +7,9 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import health.countersign.domain.CanonicalJson;
-import health.countersign.domain.OrganizationId;
-import health.countersign.ledger.Ed25519;
-import health.countersign.member.charter.AmendmentFile;
-import health.countersign.member.charter.Drafting;
-import health.countersign.member.charter.History;
-import health.countersign.member.charter.OfflineKeys;
 import health.countersign.platform.http.Chromium;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -77,24 +67,5 @@ class AmendedPageIT extends Ward {
         JsonObject outcome = proposal(OWN, taken.getString("change"));
         assertThat(outcome.getString("state")).as("%s: %s", taken, outcome).isEqualTo("committed");
         return taken;
-    }
-
-    private static void amend() throws Exception {
-        History history = History.of(laptop.founded.consortium(), List.of(), Ed25519.preferred());
-        AmendmentFile file = new AmendmentFile(history, new Drafting(history.latest()).amendment(), Optional.empty());
-        for (OrganizationId member : history.latest().members()) {
-            Path offline = directory.resolve("consortium/offline").resolve(member.value());
-            file = new OfflineKeys(member, offline, Ed25519.preferred()).sign(file);
-        }
-        JsonObject signed = new JsonObject(CanonicalJson.text(file.amendment().tree()));
-        Laptop.await(laptop.post(OWN, "/v1/consortium/amendments", signed));
-        Awaitility.await()
-                .atMost(PATIENCE)
-                .until(
-                        () -> Laptop.await(laptop.get(OWN, OWN, "/v1/consortium/epochs"))
-                                .bodyAsJsonObject()
-                                .getJsonArray("lanes")
-                                .stream()
-                                .allMatch(lane -> ((JsonObject) lane).getInteger("version") == 2));
     }
 }

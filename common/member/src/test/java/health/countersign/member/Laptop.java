@@ -323,7 +323,7 @@ final class Laptop {
                 AUDIENCE,
                 new OrganizationId(caller),
                 "test",
-                Set.of(Scopes.READ, Scopes.WRITE, Scopes.CITE, Scopes.READS));
+                Set.of(Scopes.READ, Scopes.WRITE, Scopes.CITE, Scopes.READS, Scopes.ERASE));
     }
 
     /** Of somebody who may read her own record. */

@@ -25,6 +25,7 @@ import health.countersign.member.keys.Agreement;
 import health.countersign.member.keys.ConsortiumFounding;
 import health.countersign.member.keys.ConsortiumFounding.Founded;
 import health.countersign.member.keys.OrganizationKeys;
+import health.countersign.member.review.MemberReference;
 import health.countersign.member.review.RuleBook;
 import health.countersign.member.review.RuleSettings;
 import health.countersign.member.review.SectionTable;
@@ -289,6 +290,14 @@ public final class Village implements AutoCloseable {
                 id,
                 "\"status\":\"" + status + "\",\"code\":{\"text\":\"x\"},\"subject\":{\"reference\":\"Patient/p1\"},"
                         + "\"effectiveDateTime\":\"2026-01-02T10:00:00Z\"");
+    }
+
+    /** The one Consent of the card, which names a member. */
+    public static Content.Entry consent(String status, String reader) {
+        return entry("Consent", "c1", """
+                "status":"%s","patient":{"reference":"Patient/p1"},"scope":{"text":"x"},"category":[{"text":"x"}],
+                "policyRule":{"text":"x"},"provision":{"type":"permit","actor":[{"role":{"text":"x"},
+                "reference":{"identifier":{"system":"%s","value":"%s"}}}]}""".formatted(status, MemberReference.SYSTEM, reader));
     }
 
     public static Content.Entry entry(String type, String id, String fields) {

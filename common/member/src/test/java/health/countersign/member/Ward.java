@@ -4,8 +4,14 @@ import static health.countersign.member.Laptop.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Event;
 import health.countersign.domain.OrganizationId;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.charter.AmendmentFile;
+import health.countersign.member.charter.Drafting;
+import health.countersign.member.charter.History;
+import health.countersign.member.charter.OfflineKeys;
 import health.countersign.member.store.Durability;
 import health.countersign.member.store.StoreSettings;
 import health.countersign.platform.log.EventReader;
@@ -20,8 +26,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
@@ -145,5 +153,27 @@ abstract class Ward {
                 .put("code", new JsonObject().put("coding", new JsonArray().add(coding)))
                 .put("subject", new JsonObject().put("reference", "Patient/" + patient))
                 .put("effectiveDateTime", "2026-01-02T10:00:00Z");
+    }
+
+    /** Makes the first amendment, and waits until every member has entered it. */
+    static void amend() throws Exception {
+        History history = History.of(laptop.founded.consortium(), List.of(), Ed25519.preferred());
+        AmendmentFile file = new AmendmentFile(history, new Drafting(history.latest()).amendment(), Optional.empty());
+        for (OrganizationId member : history.latest().members()) {
+            Path offline = directory.resolve("consortium/offline").resolve(member.value());
+            file = new OfflineKeys(member, offline, Ed25519.preferred()).sign(file);
+        }
+        JsonObject signed = new JsonObject(CanonicalJson.text(file.amendment().tree()));
+        Laptop.await(laptop.post("hospital-a", "/v1/consortium/amendments", signed));
+        for (OrganizationId member : history.latest().members()) {
+            String id = member.value();
+            Awaitility.await()
+                    .atMost(PATIENCE)
+                    .until(() -> Laptop.await(laptop.get(id, id, "/v1/consortium/epochs"))
+                            .bodyAsJsonObject()
+                            .getJsonArray("lanes")
+                            .stream()
+                            .allMatch(lane -> ((JsonObject) lane).getInteger("version") == 2));
+        }
     }
 }

@@ -16,8 +16,17 @@ class ApiDocumentTest {
     @Test
     void theDocumentHasEveryRouteAndNoOther(Vertx vertx) {
         Router router = Router.router(vertx);
-        MemberApi api =
-                new MemberApi(new Inside(null, null, new Way(null, null), null, null, null, null, null, null, null));
+        MemberApi api = new MemberApi(new Inside(
+                null,
+                null,
+                new Way(null, null),
+                new MemberApi.Elsewhere(null, null),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null));
         api.mountOpen(router);
         api.mount(router);
 

@@ -122,8 +122,8 @@ class ErasedRecordTest {
     }
 
     private static Map<String, Object> grouped(int place) {
-        List<String> group =
-                List.of(Digest.of(new byte[] {7}).hex(), Digest.of(new byte[] {8}).hex());
+        List<String> group = List.of(
+                Digest.of(new byte[] {7}).hex(), Digest.of(new byte[] {8}).hex());
         return Map.of("group", group, "commitment", group.get(place));
     }
 

@@ -10,6 +10,7 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ContentReference;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Header;
 import health.countersign.domain.KeyId;
@@ -19,22 +20,28 @@ import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.Rejection;
 import health.countersign.domain.Section;
 import health.countersign.domain.Signature;
+import health.countersign.domain.Subject;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
+import health.countersign.member.answer.RefusalReason;
 import health.countersign.member.keys.KeyWrapper;
 import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.keys.SectionStart;
 import health.countersign.member.store.Answers;
 import health.countersign.member.store.Entries;
 import health.countersign.member.store.MissingContents;
+import health.countersign.member.store.Outbox;
+import health.countersign.member.store.Proposals;
 import health.countersign.member.store.SectionKeyTable;
 import health.countersign.member.store.Session;
 import health.countersign.member.store.Touches;
 import health.countersign.member.submit.HandoverReader;
+import health.countersign.member.submit.Resubmitter;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.view.CardReport;
 import health.countersign.member.view.ProposalReport;
@@ -46,6 +53,7 @@ import health.countersign.platform.log.Topic;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -172,6 +180,77 @@ class EntitledReadersTest {
         assertThat(sees("hospital-b", card)).isTrue();
         assertThat(names("hospital-b", card)).contains("Observation/old").doesNotContain("Observation/later");
         assertThatThrownBy(() -> sign("hospital-b", "more")).hasCauseInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    void aKeyThatCameWithTheHistoryIsReplacedWhenThatPartyHasLeftAgain() {
+        String[] founders = {"billing-office", "clinic", AUTHOR, "hospital-b", "insurer"};
+        handOver(true, Stream.concat(Stream.of(founders), Stream.of(LAB)).toArray(String[]::new));
+        regain();
+        village.write(AUTHOR, handover(false, founders));
+
+        assertThat(sign(AUTHOR, "later").wraps())
+                .extracting(wrap -> wrap.reader().value())
+                .containsOnly(AUTHOR, "clinic", "hospital-b");
+    }
+
+    @Test
+    void aConsentOpensTheCardWithItsHistoryAndItsEndClosesAllThatFollows() {
+        assertThat(consent("active").values()).hasSize(4).allMatch(Answer.Approval.class::isInstance);
+        regain();
+        assertThat(write(AUTHOR, "meanwhile")).doesNotContainKey(LAB).containsKey("clinic");
+        assertThat(names(LAB, card)).contains("Patient/p1", "Observation/old", "Observation/meanwhile");
+        assertThat(flags(LAB)).containsExactly("reader-only");
+        assertThatThrownBy(() -> sign(LAB, "own")).hasCauseInstanceOf(ProblemException.class);
+
+        assertThat(consent("inactive").values()).hasSize(4).allMatch(Answer.Approval.class::isInstance);
+        ProposalSubmitted later = sign(AUTHOR, "later");
+        assertThat(village.deliver(later).values()).allMatch(Answer.Approval.class::isInstance);
+        village.commit(later);
+
+        assertThat(later.wraps())
+                .extracting(wrap -> wrap.reader().value())
+                .containsOnly(AUTHOR, "clinic", "hospital-b");
+        assertThat(names(LAB, card)).contains("Observation/meanwhile").doesNotContain("Observation/later");
+        assertThat(flags(LAB)).containsOnly("reader-only", "no-longer-reader");
+        assertThat(give(request(Section.MEDICAL))).isEmpty();
+    }
+
+    @Test
+    void aKeyThatAReaderByConsentCouldAskForIsReplacedThoughNothingWasWrittenForIt() {
+        consent("active");
+        consent("inactive");
+
+        assertThat(sign(AUTHOR, "later").wraps())
+                .isNotEmpty()
+                .noneMatch(wrap -> wrap.reader().value().equals(LAB));
+    }
+
+    @Test
+    void reviewersRefuseAChangeForAReaderWhoseConsentHasEndedAndItsAuthorProposesItAgain() {
+        consent("active");
+        ProposalSubmitted late = sign("clinic", "late");
+        consent("inactive");
+
+        assertThat(village.deliver(late).get("hospital-b"))
+                .isInstanceOfSatisfying(
+                        Answer.Refusal.class,
+                        refusal ->
+                                assertThat(refusal.reasons()).containsExactly(RefusalReason.CONSENT_MISSING.finding()));
+        House author = village.house("clinic");
+        Resubmitter resubmitter = new Resubmitter(author.self(), author.author(), InstantSource.fixed(Village.NOW));
+        Event refused = new Event.ProposalRejected(
+                Subject.of(late.proposal()), new Rejection.Refused(List.of(new OrganizationId(AUTHOR))));
+        List<Outbox.Parcel> again =
+                author.write(session -> resubmitter.resubmit(session, new Proposals(session).ended(refused)));
+
+        ProposalSubmitted instead = House.signed(again.get(0));
+        assertThat(instead.proposal().header().readers()).isEmpty();
+        assertThat(village.deliver(instead).values()).allMatch(Answer.Approval.class::isInstance);
+    }
+
+    private Map<String, Answer> consent(String status) {
+        return village.write(AUTHOR, change(card, Village.consent(status, LAB)));
     }
 
     @Test

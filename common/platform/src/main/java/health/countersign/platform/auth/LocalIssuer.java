@@ -79,8 +79,7 @@ public final class LocalIssuer {
 
     /** The same for somebody who may only read her own record and write its Consents; named by the id of a Patient. */
     public String issueToPatient(String audience, OrganizationId organization, String patient) {
-        Map<String, Object> claims =
-                new HashMap<>(claims(Set.of(audience), organization, patient, PATIENT_SCOPES));
+        Map<String, Object> claims = new HashMap<>(claims(Set.of(audience), organization, patient, PATIENT_SCOPES));
         claims.put("patient", patient);
         return sign(claims);
     }

@@ -19,7 +19,6 @@ import health.countersign.domain.EpochWitness;
 import health.countersign.domain.ErasureReceipt;
 import health.countersign.domain.Event;
 import health.countersign.domain.Finding;
-import health.countersign.domain.Form;
 import health.countersign.domain.Header;
 import health.countersign.domain.KeyId;
 import health.countersign.domain.KeyRequest;
@@ -140,7 +139,7 @@ final class SampleEvents {
         return new Amendment(
                 next,
                 Optional.empty(),
-                Form.known(),
+                List.of("handover", "numbers"),
                 List.of(),
                 List.of(new Consortium.MemberSignature(CLINIC, signature(9))));
     }

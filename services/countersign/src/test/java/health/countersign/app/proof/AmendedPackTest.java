@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.console.Exit;
 import health.countersign.app.proof.IndependentVerifier.Answer;
+import health.countersign.domain.Additions;
 import health.countersign.domain.Batch;
 import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Erasure;
 import health.countersign.domain.Header;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
@@ -65,6 +68,19 @@ class AmendedPackTest {
                         "lane 1: valid, 7 transactions, 6 changes");
         assertThat(lines).anyMatch(line -> line.contains("identity by pharmacy; approved by billing-office"));
         assertThat(lines).anyMatch(line -> line.contains("refused too late by clinic"));
+    }
+
+    @Test
+    void bothSayWhatWasErased() throws Exception {
+        Town town = new Town().second();
+        Header erasure = LaptopEpoch.with(
+                town.addition(Town.SECOND, CLINIC).header(), Additions.of(new Erasure(true, List.of())));
+        town.lane.add(Town.SECOND.endorsed(erasure));
+
+        assertThat(bothSay(town.pack(), Exit.OK))
+                .anyMatch(line -> line.contains(ChangeId.of(town.opening).hex())
+                        && line.endsWith("; erased by " + ChangeId.of(erasure)))
+                .anyMatch(line -> line.endsWith("; without content; erases the card"));
     }
 
     @ParameterizedTest

@@ -10,22 +10,31 @@ import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
 import health.countersign.domain.CardNumber;
 import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Erasure;
+import health.countersign.domain.Form;
 import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.LaptopEpoch;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** What members that seal anything could do around an amendment, and the codes of all flaws that follow. */
 record EpochTampering(String name, List<String> codes, Consumer<Town> forge) {
+    private static final String[] LATER =
+            Stream.concat(Form.known().stream(), Stream.of("unheard-of")).toArray(String[]::new);
+
     static Stream<EpochTampering> all() {
-        return Stream.of(signatures(), forms(), epochs(), changes(), handovers())
+        return Stream.of(signatures(), forms(), epochs(), changes(), handovers(), groups(), laterForms())
                 .flatMap(List::stream);
     }
 
@@ -63,10 +72,7 @@ record EpochTampering(String name, List<String> codes, Consumer<Town> forge) {
                 third("an amendment twice", SECOND.amendment(), "amendment"),
                 third("a form is switched off", SECOND.amend().forms("numbers").agreed(), "amendment"),
                 third("another's address", SECOND.amend().reaching(CLINIC).agreed(), "amendment"),
-                third(
-                        "an unknown form",
-                        SECOND.amend().forms("groups", "handover", "numbers").agreed(),
-                        "unknown-form"));
+                third("an unknown form", SECOND.amend().forms(LATER).agreed(), "unknown-form"));
     }
 
     private static List<EpochTampering> epochs() {
@@ -140,6 +146,83 @@ record EpochTampering(String name, List<String> codes, Consumer<Town> forge) {
                         "the old parties after a handover",
                         town -> town.second().lane.add(handover(town, SECOND), town.addition(SECOND, CLINIC)),
                         "parties"));
+    }
+
+    private static List<EpochTampering> groups() {
+        return List.of(
+                ofGroup("a whole group", all -> all),
+                ofGroup("half of a group", all -> all.subList(0, 1), "group"),
+                ofGroup("a group out of order", all -> List.of(all.get(1), all.get(0)), "group", "group"),
+                ofGroup(
+                        "a group with one that nobody approved",
+                        all -> List.of(all.get(0), approvedBy(all.get(1))),
+                        "group",
+                        "quorum"),
+                of(
+                        "a group that failed has left nothing",
+                        town -> {
+                            List<EndorsedChange> all = group(town);
+                            List<CardNumber> numbers = town.second()
+                                    .lane
+                                    .batch(all.get(0), all.get(1))
+                                    .numbers();
+                            town.lane.add(all.get(0), approvedBy(all.get(1)));
+                            town.lane.add(town.lane.batch(all, List.of(), numbers, null));
+                        },
+                        "group",
+                        "quorum"));
+    }
+
+    private static List<EpochTampering> laterForms() {
+        Additions reader = new Additions(Optional.empty(), List.of(Town.PHARMACY), List.of(), Optional.empty());
+        Additions card = Additions.of(new Erasure(true, List.of()));
+        Additions withOther = Additions.of(new Erasure(true, List.of(Town.PHARMACY)));
+        return List.of(
+                of("a reader by consent", town -> town.third().lane.add(added(town, THIRD, reader))),
+                of(
+                        "a reader before the first amendment",
+                        town -> town.lane.add(added(town, FIRST, reader)),
+                        "metadata"),
+                of("an erasure by all holders", town -> town.second().lane.add(added(town, SECOND, card))),
+                inThird(
+                        "an erasure by the section's quorum",
+                        town -> approvedBy(added(town, THIRD, card), HOSPITAL_A),
+                        "quorum"),
+                inThird("an erasure without a former reader", town -> added(town, THIRD, withOther), "quorum"),
+                of("an erasure with a former reader", town -> {
+                    EndorsedChange erasure = added(town, THIRD, withOther);
+                    town.third().lane.add(approvedBy(erasure, BILLING, HOSPITAL_A, INSURER, Town.PHARMACY));
+                }),
+                inThird(
+                        "identity is erased alone",
+                        town -> added(town, THIRD, Additions.of(new Erasure(false, List.of()))),
+                        "form"));
+    }
+
+    private static EpochTampering ofGroup(String name, UnaryOperator<List<EndorsedChange>> spoil, String... codes) {
+        return of(name, town -> town.second().lane.add(spoil.apply(group(town)).toArray(EndorsedChange[]::new)), codes);
+    }
+
+    private static List<EndorsedChange> group(Town town) {
+        return LaptopEpoch.together(
+                        town.addition(SECOND, CLINIC).header(),
+                        town.addition(SECOND, CLINIC).header())
+                .stream()
+                .map(SECOND::endorsed)
+                .toList();
+    }
+
+    private static EndorsedChange added(Town town, LaptopEpoch epoch, Additions additions) {
+        return epoch.endorsed(LaptopEpoch.with(town.addition(epoch, CLINIC).header(), additions));
+    }
+
+    private static EndorsedChange approvedBy(EndorsedChange change, OrganizationId... approving) {
+        return new EndorsedChange(
+                change.proposal(),
+                Stream.of(approving)
+                        .map(by -> THIRD.approval(change.proposal(), by))
+                        .toList(),
+                List.of());
     }
 
     private static EndorsedChange handover(Town town, LaptopEpoch epoch) {

@@ -209,6 +209,63 @@ class EpochBookTest {
         assertThat(commit("seal").numbers()).extracting(CardNumber::number).containsExactly(3L);
     }
 
+    @Test
+    void aGroupIsDraftedWhenAllOfItIsEndorsedWhateverThePaceAllows() {
+        List<Header> group = LaptopEpoch.together(addition(CLINIC), addition(CLINIC));
+        endorse(group.get(0));
+        Header alone = endorse(addition(HOSPITAL_A));
+        assertThat(commit("seal").changes()).extracting(EndorsedChange::header).containsExactly(alone);
+        assertThat(book.stuck()).containsOnlyKeys(ChangeId.of(group.get(0)));
+
+        endorse(group.get(1));
+        book = open();
+        TransactionAssembled assembled =
+                seal((BatchDrafted) note(book.draft(1)).said().get(0), "seal");
+
+        judge(assembled);
+        assertThat(tell(assembled).changes()).extracting(EndorsedChange::header).isEqualTo(group);
+    }
+
+    @Test
+    void aGroupEndsWithAnyOfItsChanges() {
+        List<Header> group = LaptopEpoch.together(addition(CLINIC), addition(CLINIC), addition(CLINIC));
+        endorse(group.get(0));
+        submit(epoch.endorsed(group.get(1)).proposal());
+        endorse(group.get(2));
+
+        epoch.epoch().members().stream()
+                .filter(by -> !by.equals(CLINIC))
+                .forEach(by -> hear(epoch.refusal(group.get(1), by).event()));
+
+        Rejection withIt = new Rejection.RequirementRejected(ChangeId.of(group.get(1)));
+        assertThat(rejections())
+                .hasSize(3)
+                .containsEntry(ChangeId.of(group.get(0)), withIt)
+                .containsEntry(ChangeId.of(group.get(2)), withIt);
+        assertThat(draft()).isEmpty();
+    }
+
+    @Test
+    void ofTwoGroupsThatEachWereFirstOnOneBaseTheOneThatWasCompleteFirstStands() {
+        Header[] both = {addition(CLINIC), addition(CLINIC)};
+        List<Header> one = LaptopEpoch.together(both);
+        List<Header> other = LaptopEpoch.together(both);
+        Stream.of(one.get(0), other.get(0), other.get(1), one.get(1)).forEach(this::endorse);
+
+        assertThat(commit("seal").changes()).extracting(EndorsedChange::header).isEqualTo(other);
+        assertThat(rejections()).containsOnlyKeys(ChangeId.of(one.get(0)), ChangeId.of(one.get(1)));
+    }
+
+    @Test
+    void aGroupWhoseRestNeverComesIsGivenUp() {
+        ChangeId first = ChangeId.of(
+                endorse(LaptopEpoch.together(addition(CLINIC), addition(CLINIC)).get(0)));
+
+        note(book.giveUp(first));
+
+        assertThat(rejections()).containsOnlyKeys(first);
+    }
+
     private LaneBook open() {
         return new LaneBook(laptop.consortium(), laptop.ed25519(), table, truth, verifier.epochs());
     }

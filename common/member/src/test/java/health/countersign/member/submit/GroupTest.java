@@ -1,0 +1,115 @@
+package health.countersign.member.submit;
+
+import static health.countersign.member.Village.change;
+import static health.countersign.member.Village.observation;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.domain.Answer;
+import health.countersign.domain.CardId;
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Rejection;
+import health.countersign.domain.Subject;
+import health.countersign.member.Village;
+import health.countersign.member.Village.House;
+import health.countersign.member.store.Proposals;
+import health.countersign.member.store.Repeats;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes that stand together, at their author. */
+class GroupTest {
+
+    @TempDir
+    private Path directory;
+
+    private final CardId card = CardId.random();
+    private Village village;
+    private House author;
+    private List<ProposalSubmitted> group;
+
+    @BeforeEach
+    void signAPatientWithAnObservation() throws Exception {
+        village = new Village(directory);
+        village.amend(members -> members);
+        author = village.house("hospital-a");
+        group = author.signTogether(Village.opening(card), change(card, observation("o1", "final")));
+    }
+
+    @AfterEach
+    void close() {
+        village.close();
+    }
+
+    @Test
+    void eachNamesAllAndRequiresTheOneBefore() {
+        Header last = group.get(1).proposal().header();
+
+        assertThat(last.group())
+                .containsExactly(group.get(0).proposal().header().commitment(), last.commitment());
+        assertThat(last.requires()).contains(group.get(0).proposal().id());
+        assertThat(group)
+                .allSatisfy(change -> assertThat(village.deliver(change).values())
+                        .hasSize(4)
+                        .allMatch(Answer.Approval.class::isInstance));
+    }
+
+    @Test
+    void itIsProposedAgainAsAWholeWhenAllOfItHasEnded() {
+        group.forEach(village::deliver);
+        Proposal last = group.get(1).proposal();
+        author.write(session -> {
+            new Repeats(session).add(last.id(), Duration.ofHours(1));
+            return null;
+        });
+
+        assertThat(end(new Event.ProposalExpired(Subject.of(last), Village.NOW)))
+                .isEmpty();
+        List<ProposalSubmitted> again = end(rejected(0, new Rejection.RequirementRejected(last.id())));
+
+        assertThat(again)
+                .extracting(change -> change.proposal().header().placeInGroup())
+                .containsExactly(0, 1);
+        assertThat(again)
+                .allSatisfy(change -> assertThat(village.deliver(change).values())
+                        .hasSize(4)
+                        .allMatch(Answer.Approval.class::isInstance));
+    }
+
+    @Test
+    void itStaysEndedIfSomebodyWasAgainstOneOfIt() {
+        group.forEach(village::deliver);
+
+        assertThat(end(rejected(0, new Rejection.Refused(List.of(new OrganizationId("clinic"))))))
+                .isEmpty();
+        assertThat(end(rejected(
+                        1,
+                        new Rejection.RequirementRejected(
+                                group.get(0).proposal().id()))))
+                .isEmpty();
+    }
+
+    private Event rejected(int place, Rejection rejection) {
+        return new Event.ProposalRejected(Subject.of(group.get(place).proposal()), rejection);
+    }
+
+    /** What the author proposes in its place. */
+    private List<ProposalSubmitted> end(Event outcome) {
+        Stream.of("hospital-b", "clinic", "billing-office", "insurer")
+                .forEach(other -> village.house(other).write(session -> new Proposals(session).ended(outcome)));
+        Resubmitter resubmitter = new Resubmitter(author.self(), author.author(), InstantSource.fixed(Village.NOW));
+        return author.write(session -> resubmitter.resubmit(session, new Proposals(session).ended(outcome))).stream()
+                .map(House::signed)
+                .toList();
+    }
+}

@@ -1,0 +1,71 @@
+package health.countersign.member.submit;
+
+import static health.countersign.ledger.LaptopConsortium.CLINIC;
+import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
+import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
+import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.ledger.LaptopConsortium;
+import health.countersign.ledger.LaptopEpoch;
+import health.countersign.member.review.FhirJson;
+import health.countersign.member.review.MemberReference;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class UsualPartiesTest {
+
+    private final ConsortiumDocument laptop =
+            new LaptopConsortium("laptop").consortium().document();
+    private final OrganizationId otherInsurer = new OrganizationId("mutual");
+
+    @Test
+    void withoutPartnersEveryMemberIsAParty() {
+        assertThat(UsualParties.of(Epoch.first(laptop), HOSPITAL_A, List.of())).isEqualTo(Parties.ALL);
+    }
+
+    @Test
+    void withPartnersTheAuthorAndItsPartnersAre() {
+        assertThat(parties("")).containsOnly(HOSPITAL_A, HOSPITAL_B, INSURER);
+    }
+
+    @Test
+    void whomThePatientNamesComesInAndTakesThePlaceOfAPartnerThatPays() {
+        String named = "{'identifier':{'system':'" + MemberReference.SYSTEM + "','value':'%s'}}";
+
+        assertThat(parties(",'generalPractitioner':[" + named.formatted("clinic") + "]"))
+                .containsOnly(HOSPITAL_A, HOSPITAL_B, CLINIC, INSURER);
+        assertThat(parties(",'managingOrganization':" + named.formatted(otherInsurer)))
+                .containsOnly(HOSPITAL_A, HOSPITAL_B, otherInsurer);
+    }
+
+    private List<OrganizationId> parties(String more) {
+        ConsortiumDocument joined = LaptopEpoch.first(new LaptopConsortium("laptop"))
+                .amended()
+                .amend()
+                .joining(otherInsurer, "insurance")
+                .unsigned()
+                .document();
+        ConsortiumDocument document = new ConsortiumDocument(
+                laptop.version(),
+                laptop.previous(),
+                laptop.lanes(),
+                joined.organizations(),
+                laptop.sections(),
+                laptop.sealPolicy(),
+                laptop.ledger(),
+                Map.of(HOSPITAL_A, List.of(HOSPITAL_B, INSURER)));
+        assertThat(ConsortiumDocument.of(document.tree())).isEqualTo(document);
+        byte[] patient =
+                ("{'resourceType':'Patient'" + more + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        return UsualParties.of(Epoch.first(document), HOSPITAL_A, List.of(FhirJson.read(patient)))
+                .listed()
+                .orElseThrow();
+    }
+}
