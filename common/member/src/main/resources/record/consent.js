@@ -24,8 +24,12 @@ function isPast(end, now) {
 }
 
 /** What the service enforces has not ended, whatever the clock of this computer says. */
-export const hasEnded = ({ effect, resource }, now = Date.now()) => effect !== 'enforced'
-  && (['inactive', 'rejected'].includes(resource.status) || isPast(resource.provision?.period?.end, now));
+const hasEnded = ({ effect: said, resource }) => said !== 'enforced'
+  && (['inactive', 'rejected'].includes(resource.status) || isPast(resource.provision?.period?.end, Date.now()));
+
+/** The members whom Consents on a card name, also those that have ended: what they read meanwhile is still on record. */
+export const everNamed = (card, { record, consortium }) => record.entries.filter((each) => each.card === card.card && each.type === 'Consent' && permits(each.resource))
+  .flatMap((each) => members(each.resource)).filter((id) => consortium.reads(id, 'consent'));
 
 const moment = (text) => (String(text).includes('T') ? time(text) : day(text));
 
@@ -41,7 +45,7 @@ function heading(entry, view) {
 }
 
 /** A Consent that is enforced. @param last its last day, or an empty text */
-export const permit = (patient, organization, last) => ({
+const permit = (patient, organization, last) => ({
   resourceType: 'Consent',
   status: 'active',
   scope: { coding: [{ system: `${HL7}/consentscope`, code: 'patient-privacy' }] },
@@ -133,7 +137,7 @@ function give(view, others) {
 export function consentPart(view) {
   const { consortium, record } = view;
   const all = record.of('Consent');
-  const others = consortium.forms.includes('consent') && mayWrite(view)
+  const others = consortium.enforcesConsent && mayWrite(view)
     ? consortium.document.organizations.filter((each) => closedTo(each.id, view).length).sort((one, other) => one.name.localeCompare(other.name)) : [];
   const past = all.filter((each) => hasEnded(each));
   const row = (entry) => [name(entry, view, heading(entry, view)), el('div', {}, effect(entry, consortium)), source(entry, view), ending(entry, view, words.consentEnd)];

@@ -11,8 +11,8 @@ import { words } from './words.js';
 export const CODE = 'ETREAT';
 const LONGEST = 180;
 const PATIENCE_MILLIS = 90_000;
-/** Each look is a row in the record of reads once a part of the card is there. */
-const PAUSE_MILLIS = 1000;
+/** Pauses grow between these, since each look at a card that is partly there is a row in the record of reads. */
+const [SHORTEST_MILLIS, LONGEST_MILLIS] = [300, 5000];
 
 /** Headers have the letters of ISO 8859-1 only. */
 const plain = (text) => text.normalize('NFC').replace(/[^\x20-\x7e\xa0-\xff]/g, '?');
@@ -65,8 +65,11 @@ export class Emergency {
     status.textContent = words.emergencyAsking;
     const problem = await asking;
     if (problem && !record) throw problem.status === 404 ? Object.assign(problem, { message: words.emergencyRefused }) : problem;
-    for (const until = Date.now() + PATIENCE_MILLIS; !problem && (!record || lacks(record)) && Date.now() < until && isWanted();) {
-      await sleep(PAUSE_MILLIS);
+    if (problem) return;
+    for (let waited = 0; (!record || lacks(record)) && waited < PATIENCE_MILLIS && isWanted();) {
+      const pause = Math.min(SHORTEST_MILLIS + waited / 4, LONGEST_MILLIS);
+      await sleep(pause);
+      waited += pause;
       const next = await this.#read(card).catch((away) => { if (!record) throw away; });
       if (next && (!record || lacks(next) !== lacks(record))) draw(record = next);
     }

@@ -1,5 +1,6 @@
 // Who has read the record, by person and purpose; for a patient also at other organizations, which give no names.
 
+import { everNamed } from './consent.js';
 import { el } from './element.js';
 import { later, part, quiet, table } from './parts.js';
 import { time } from './said.js';
@@ -34,12 +35,15 @@ const here = (view) => part(words.reads, later(
   (answers) => readersTable(answers.flatMap((each) => each.reads), (each) => `${each.subject}, ${view.consortium.name(each.organization)}`),
 ));
 
-const holders = (card) => [...card.parties, ...card.readers ?? []];
+const holders = (card, view) => [...card.parties, ...view.consortium.enforcesConsent ? everNamed(card, view) : []];
 
 /** What one organization tells: each answers for itself, so that nobody waits for one that is away. */
 function at(view, organization) {
-  const cards = view.record.cards.filter((each) => holders(each).includes(organization));
-  const ask = (card) => view.server.ask(`/v1/cards/${card.card}/reads/${organization}?limit=${MOST}`);
+  const cards = view.record.cards.filter((each) => holders(each, view).includes(organization));
+  const ask = (card) => view.server.ask(`/v1/cards/${card.card}/reads/${organization}?limit=${MOST}`).catch((problem) => {
+    if (problem.status === 404 && !card.parties.includes(organization)) return { reads: [], earlier: 0 }; // its Consent never had an effect
+    throw problem;
+  });
   const silent = (problem) => {
     throw problem.status === 502 ? Object.assign(problem, { message: words.noAnswer(view.consortium.name(organization)), detail: '' }) : problem;
   };
@@ -51,7 +55,7 @@ function at(view, organization) {
   });
 }
 
-const elsewhere = (view) => part(words.readsElsewhere, ...[...new Set(view.record.cards.flatMap(holders))]
+const elsewhere = (view) => part(words.readsElsewhere, ...[...new Set(view.record.cards.flatMap((card) => holders(card, view)))]
   .filter((each) => each !== view.record.organization)
   .flatMap((each) => [el('h3', {}, view.consortium.name(each)), at(view, each)]));
 

@@ -6,48 +6,174 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.AriaRole;
 import health.countersign.platform.http.Chromium;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A real browser checks a card that was opened before the first amendment, and handed over without its history. */
+/** A real browser in a consortium that has made its first amendment. The clinic is no party of any card at first. */
 class AmendedPageIT extends Ward {
     private static final String OWN = "hospital-a";
+    private static final String OTHER = "hospital-b";
+    private static final String CLINIC = "clinic";
     private static final String PATIENT = "amended";
+    private static final List<String> PARTIES = List.of("billing-office", OWN, OTHER, "insurer");
+
+    private Chromium chromium;
+    private String early;
+
+    @BeforeAll
+    void amendAndOpenBrowser() throws Exception {
+        laptop.stop(CLINIC);
+        laptop.start(CLINIC); // so that it knows where the others are
+        early = opened(PATIENT);
+        amend();
+        chromium = Chromium.start();
+    }
+
+    @AfterAll
+    void closeBrowser() {
+        if (chromium != null) {
+            chromium.close();
+        }
+    }
 
     @Test
     void numbersShowWhatIsMissingAndNothingThatWasNeverShared() throws Exception {
-        JsonArray parties = JsonArray.of("billing-office", OWN, "hospital-b", "insurer");
-        String card = committed("/v1/cards", change(patient(PATIENT)).put("parties", parties))
-                .getString("card");
-        committed(changes(card), change(observation("before", PATIENT)));
-        amend();
-        JsonObject handover = JsonObject.of("parties", parties.add("clinic"), "history", false, "reason", "a referral");
-        committed("/v1/cards/" + card + "/parties", handover);
-        committed(changes(card), change(observation("after", PATIENT)));
+        JsonArray parties = JsonArray.of(PARTIES.toArray()).add(CLINIC);
+        JsonObject handover = JsonObject.of("parties", parties, "history", false, "reason", "a referral");
+        committed("/v1/cards/" + early + "/parties", handover);
+        committed(changes(early), change(observation("after", PATIENT)));
         Awaitility.await()
                 .atMost(PATIENCE)
-                .until(() -> section("clinic", card, "identity").size() == 2
-                        && section("clinic", card, "medical").size() == 1);
-        PlaywrightAssertions.setDefaultAssertionTimeout((double) PATIENCE.toMillis());
+                .until(() -> section(CLINIC, early, "identity").size() == 2
+                        && section(CLINIC, early, "medical").size() == 1);
 
-        try (Chromium chromium = Chromium.start()) {
-            Page page = chromium.page(Chromium.WIDE);
+        try (Page page = chromium.page(Chromium.WIDE)) {
             Locator own = look(page, OWN, laptop.patientToken(OWN, PATIENT), "");
             assertThat(own).containsText("No entry is missing.");
             assertThat(own).containsText("The consortium is in its version 2.");
             assertThat(Chromium.barriers(page)).isEmpty();
-            assertThat(look(page, "clinic", laptop.token("clinic"), "?card=" + card))
+            assertThat(look(page, CLINIC, early))
                     .containsText("No entry is missing.1 change was not shared with this organization.");
-            page.route("**/v1/cards/" + card + "/proof", AmendedPageIT::withholdTheSecond);
-            assertThat(look(page, OWN, laptop.token(OWN), "?card=" + card))
+            page.route("**/v1/cards/" + early + "/proof", AmendedPageIT::withholdTheSecond);
+            assertThat(look(page, OWN, early))
                     .containsText("1 change is missing here:1 change that the service does not name");
             // The browser itself complains when another organization did not say in time who has read there.
             assertThat(chromium.complaints()).allMatch(complaint -> complaint.contains("502 (Bad Gateway)"));
         }
+    }
+
+    @Test
+    void aPatientLetsTheClinicReadAndEndsThat() throws Exception {
+        String card = opened("consenting");
+
+        try (Page page = chromium.page(Chromium.NARROW);
+                Page clinic = chromium.page(Chromium.WIDE)) {
+            Locator own = look(page, OWN, laptop.patientToken(OWN, "consenting"), "");
+            page.getByText("Let another organization read").click();
+            page.getByRole(AriaRole.COMBOBOX).selectOption(CLINIC);
+            page.getByLabel("Last day").fill("2999-12-31");
+            assertThat(Chromium.barriers(page)).isEmpty();
+            agree(page, "Give consent");
+            assertThat(page.locator("main")).containsText("Clinic may read this record until Dec 31, 2999.");
+            assertThat(own).containsText("Read with the patient’s consent or in an emergency by Clinic");
+            awaitEntries(CLINIC, card, "identity", "medical", "consent");
+            assertThat(look(clinic, CLINIC, card)).containsText("It cannot change it.");
+            assertThat(clinic.locator(".person")).containsText("No entry is missing.");
+
+            page.getByText("End this consent").click();
+            agree(page, "Yes, end it");
+            assertThat(page.locator("main")).containsText("No consent is in force.");
+            assertThat(page.locator("h3").last()).hasText("Clinic"); // what it read meanwhile is still asked for
+            committed(changes(card), change(observation("private", "consenting")));
+            awaitFlag(CLINIC, card, "no-longer-reader");
+            clinic.reload();
+            assertThat(clinic.locator(".person")).containsText("the consent for this organization has ended.");
+            assertThat(clinic.locator(".person")).containsText("No entry is missing.");
+        }
+    }
+
+    @Test
+    void aClinicianOpensACardOfOthersInAnEmergencyAndTheyEndThat() throws Exception {
+        String card = opened("unconscious");
+
+        try (Page page = chromium.page(Chromium.WIDE)) {
+            look(page, CLINIC, laptop.token(CLINIC), "");
+            page.getByText("Emergency").click();
+            page.getByLabel("Why do you need this record now?").fill("A fall");
+            page.getByLabel("Card id or link").fill("https://records.example/record/?card=" + card);
+            page.getByText("Go on").click();
+            assertThat(page.locator(".person")).containsText("Canary-Family");
+            assertThat(page.locator(".person")).containsText("All 3 entries are what their authors signed");
+
+            awaitEntries(OTHER, card, "consent");
+            Locator told = look(page, OTHER, card).locator(".emergency");
+            assertThat(told).containsText(Pattern.compile("Clinic opened this record in an emergency, .*: “A fall”"));
+            assertThat(Chromium.barriers(page)).isEmpty();
+            told.getByText("End this access").click();
+            agree(page, "Yes, end it");
+            assertThat(told).containsText("The access has ended.");
+        }
+    }
+
+    @Test
+    void whatIsErasedIsSaidAndIsNotMissing() throws Exception {
+        String card = opened("erasing");
+        String erasure = Laptop.await(laptop.post(OWN, "/v1/cards/" + card + "/erasures", JsonObject.of("section", "medical")))
+                .bodyAsJsonObject()
+                .getString("change");
+        Awaitility.await().atMost(PATIENCE).until(() -> approve(erasure) == 204);
+        awaitFlag(OWN, card, "erased");
+
+        try (Page page = chromium.page(Chromium.WIDE)) {
+            Locator person = look(page, OWN, card);
+            assertThat(person).containsText("Erased by agreement: medical.");
+            assertThat(person).containsText("agreed to erase.✓ No entry is missing.");
+            page.getByText("Show the history").click();
+            assertThat(page.locator("main")).containsText("Erasure: medical");
+        }
+    }
+
+    private static int approve(String erasure) throws Exception {
+        return Laptop.await(laptop.post(OTHER, "/v1/erasures/" + erasure + "/answer", JsonObject.of("approve", true)))
+                .statusCode();
+    }
+
+    /** A card with a Patient and an Observation. */
+    private static String opened(String patient) throws Exception {
+        JsonObject opening = change(patient(patient)).put("parties", JsonArray.of(PARTIES.toArray()));
+        String card = committed("/v1/cards", opening).getString("card");
+        committed(changes(card), change(observation("before", patient)));
+        return card;
+    }
+
+    private static void agree(Page page, String yes) {
+        page.getByText(yes).click();
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("The other organizations have agreed.");
+        page.keyboard().press("Escape");
+    }
+
+    private static void awaitEntries(String organization, String card, String... sections) {
+        for (String name : sections) {
+            Awaitility.await().atMost(PATIENCE).until(() -> !section(organization, card, name).isEmpty());
+        }
+    }
+
+    private static void awaitFlag(String organization, String card, String code) {
+        Awaitility.await()
+                .atMost(PATIENCE)
+                .until(() -> history(organization, card).getJsonArray("flags").encode().contains(code));
+    }
+
+    private static Locator look(Page page, String organization, String card) {
+        return look(page, organization, laptop.token(organization), "?card=" + card);
     }
 
     private static Locator look(Page page, String organization, String token, String query) {
