@@ -127,7 +127,7 @@ function give(view, others) {
   const send = async (patient) => {
     const key = `${patient.card} ${who.value} ${last.value}`;
     if (!sent.has(key)) sent.set(key, { ...permit(await fhirId(patient), who.value, last.value), id: crypto.randomUUID() });
-    await view.server.ask(`/fhir/Consent?card=${patient.card}`, { method: 'POST', body: sent.get(key), headers: { prefer: 'wait=20' } });
+    await view.server.ask('/fhir/Consent', { method: 'POST', body: sent.get(key), headers: { prefer: 'wait=20' } });
   };
   asking(view, words.consentGive, [el('label', {}, words.consentWho, who), el('label', {}, words.consentLast, last), reads], words.consentYes,
     () => Promise.all(closedTo(who.value, view).map(send)));
