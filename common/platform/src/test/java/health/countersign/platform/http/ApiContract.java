@@ -47,6 +47,9 @@ public final class ApiContract {
         }
         JsonObject answers = operation.get().getJsonObject("responses");
         JsonObject answer = resolve(answers.getJsonObject(String.valueOf(status), answers.getJsonObject("default")));
+        if (!answer.containsKey("content")) {
+            return Optional.of("no content").filter(fault -> body != null);
+        }
         JsonObject form = answer.getJsonObject("content").getJsonObject(contentType);
         if (form == null) {
             return Optional.of("no " + contentType);
