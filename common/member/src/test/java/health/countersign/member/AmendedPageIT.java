@@ -126,11 +126,7 @@ class AmendedPageIT extends Ward {
     @Test
     void whatIsErasedIsSaidAndIsNotMissing() throws Exception {
         String card = opened("erasing");
-        String erasure = Laptop.await(laptop.post(OWN, "/v1/cards/" + card + "/erasures", JsonObject.of("section", "medical")))
-                .bodyAsJsonObject()
-                .getString("change");
-        Awaitility.await().atMost(PATIENCE).until(() -> approve(erasure) == 204);
-        awaitFlag(OWN, card, "erased");
+        erase(card, JsonObject.of("section", "medical"), OTHER);
 
         try (Page page = chromium.page(Chromium.WIDE)) {
             Locator person = look(page, OWN, card);
@@ -138,12 +134,28 @@ class AmendedPageIT extends Ward {
             assertThat(person).containsText("agreed to erase.✓ No entry is missing.");
             page.getByText("Show the history").click();
             assertThat(page.locator("main")).containsText("Erasure: medical");
+
+            erase(card, JsonObject.of("wholeCard", true), OTHER, "billing-office", "insurer");
+            page.reload();
+            assertThat(person).containsText("This record was erased.");
+            assertThat(person).containsText("agreed to erase.✓ No entry is missing.");
+            assertThat(page.locator("main")).not().containsText("Medicines today");
         }
     }
 
-    private static int approve(String erasure) throws Exception {
-        return Laptop.await(laptop.post(OTHER, "/v1/erasures/" + erasure + "/answer", JsonObject.of("approve", true)))
-                .statusCode();
+    private static void erase(String card, JsonObject what, String... holders) throws Exception {
+        String erasure = Laptop.await(laptop.post(OWN, "/v1/cards/" + card + "/erasures", what))
+                .bodyAsJsonObject()
+                .getString("change");
+        String answer = "/v1/erasures/" + erasure + "/answer";
+        for (String holder : holders) {
+            Awaitility.await()
+                    .atMost(PATIENCE)
+                    .until(() -> Laptop.await(laptop.post(holder, answer, JsonObject.of("approve", true)))
+                                    .statusCode()
+                            == 204);
+        }
+        awaitFlag(OWN, card, erasure);
     }
 
     /** A card with a Patient and an Observation. */
@@ -162,14 +174,19 @@ class AmendedPageIT extends Ward {
 
     private static void awaitEntries(String organization, String card, String... sections) {
         for (String name : sections) {
-            Awaitility.await().atMost(PATIENCE).until(() -> !section(organization, card, name).isEmpty());
+            Awaitility.await()
+                    .atMost(PATIENCE)
+                    .until(() -> !section(organization, card, name).isEmpty());
         }
     }
 
-    private static void awaitFlag(String organization, String card, String code) {
+    private static void awaitFlag(String organization, String card, String text) {
         Awaitility.await()
                 .atMost(PATIENCE)
-                .until(() -> history(organization, card).getJsonArray("flags").encode().contains(code));
+                .until(() -> history(organization, card)
+                        .getJsonArray("flags")
+                        .encode()
+                        .contains(text));
     }
 
     private static Locator look(Page page, String organization, String card) {
