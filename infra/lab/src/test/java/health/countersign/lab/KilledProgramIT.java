@@ -58,7 +58,9 @@ class KilledProgramIT {
         String cardBefore;
         try (LaptopChild program = LaptopChild.start(files, output);
                 Visit visit = new Visit(files)) {
-            assertThat(visit.listenAsAuthors().version().version()).as("the first start amends").isEqualTo(2);
+            assertThat(visit.listenAsAuthors().version().version())
+                    .as("the first start amends")
+                    .isEqualTo(2);
             ChangeStream stream = follow(files, visit, "start", before);
             killedCard = openAndCommit(visit.clients());
             // The stream may tell of a commit before this organization's view has it.

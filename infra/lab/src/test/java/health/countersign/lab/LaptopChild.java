@@ -36,7 +36,8 @@ final class LaptopChild implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
                 .start();
-        await().atMost(PATIENCE).until(() -> Files.readString(output).indexOf("up after", before) >= 0 || !process.isAlive());
+        await().atMost(PATIENCE)
+                .until(() -> Files.readString(output).indexOf("up after", before) >= 0 || !process.isAlive());
         if (!process.isAlive()) {
             throw new IOException("the program ended: " + Files.readString(output));
         }

@@ -33,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ManyOrganizationsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final OrganizationId AUTHOR = new OrganizationId("hospital-010");
-    private static final List<OrganizationId> PARTIES = Stream.of("hospital-010", "hospital-011", "insurer-010", "office-010")
+    private static final List<OrganizationId> PARTIES = Stream.of(
+                    "hospital-010", "hospital-011", "insurer-010", "office-010")
             .map(OrganizationId::new)
             .toList();
 
@@ -44,7 +45,8 @@ class ManyOrganizationsIT {
     void seventyTakeAChangeThatOnlyItsPartiesSee() throws Exception {
         LogFile.quiet(false);
         ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
-        Agreement usual = Agreement.usual("many", Agreement.trial(70).founders(), "embedded").withLanes(1);
+        Agreement usual = Agreement.usual("many", Agreement.trial(70).founders(), "embedded")
+                .withLanes(1);
         Path pack = directory.resolve("card.zip");
         try (Laptop laptop = Laptop.start(new LaptopSettings(files, LaptopPorts.free(), usual), (part, time) -> {});
                 Visit visit = new Visit(files)) {
@@ -54,24 +56,41 @@ class ManyOrganizationsIT {
             // Who has entered the amendment has read all that stands before it on the lane.
             FirstAmendment.make(files);
 
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(laptop.addresses().services().keySet())
-                    .filteredOn(member -> !clients.members().card(member, card).await().isNotFound())
-                    .containsExactlyElementsOf(PARTIES));
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(laptop.addresses().services().keySet())
+                                    .filteredOn(member -> !clients.members()
+                                            .card(member, card)
+                                            .await()
+                                            .isNotFound())
+                                    .containsExactlyElementsOf(PARTIES));
             assertThat(run(files, "verify")).isEqualTo(Exit.OK);
-            assertThat(run(files, "export", "--as", AUTHOR.value(), "--card", card, "--out", pack.toString())).isEqualTo(Exit.OK);
+            assertThat(run(files, "export", "--as", AUTHOR.value(), "--card", card, "--out", pack.toString()))
+                    .isEqualTo(Exit.OK);
         }
         assertThat(IndependentVerifier.launch(pack, files.consortium()).lines()).contains("verified");
     }
 
     private static String committedCard(ConsortiumClients clients) throws Exception {
-        ChangeBody opening = ChangeBody.of("first visit").entry(FhirSamples.patient(UUID.randomUUID().toString()));
+        ChangeBody opening = ChangeBody.of("first visit")
+                .entry(FhirSamples.patient(UUID.randomUUID().toString()));
         String key = UUID.randomUUID().toString();
-        Accepted opened = Accepted.of(clients.retrying().send(() -> clients.members().open(AUTHOR, opening, key)).await());
-        assertThat(clients.outcomes().of(opened.change()).await(PATIENCE.toSeconds(), TimeUnit.SECONDS).isCommitted()).isTrue();
+        Accepted opened = Accepted.of(clients.retrying()
+                .send(() -> clients.members().open(AUTHOR, opening, key))
+                .await());
+        assertThat(clients.outcomes()
+                        .of(opened.change())
+                        .await(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                        .isCommitted())
+                .isTrue();
         return opened.card();
     }
 
     private static int run(ConsortiumFiles files, String... words) {
-        return LabMain.commandLine().execute(Stream.concat(Stream.of(words), Stream.of("--dir", files.directory().toString())).toArray(String[]::new));
+        return LabMain.commandLine()
+                .execute(Stream.concat(
+                                Stream.of(words),
+                                Stream.of("--dir", files.directory().toString()))
+                        .toArray(String[]::new));
     }
 }

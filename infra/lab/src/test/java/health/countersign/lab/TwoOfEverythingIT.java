@@ -75,7 +75,8 @@ class TwoOfEverythingIT {
     }
 
     private Map<String, Program> programs(Process command) throws IOException {
-        await().atMost(PATIENCE).until(() -> Files.readString(output()).contains("Look at records") || !command.isAlive());
+        await().atMost(PATIENCE)
+                .until(() -> Files.readString(output()).contains("Look at records") || !command.isAlive());
         String said = Files.readString(output());
         assertThat(command.isAlive()).as(said).isTrue();
         Map<String, Program> programs = new TreeMap<>();

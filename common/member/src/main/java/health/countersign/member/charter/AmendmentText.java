@@ -1,6 +1,5 @@
 package health.countersign.member.charter;
 
-import health.countersign.member.keys.Partners;
 import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.Consortium.MemberSignature;
 import health.countersign.domain.ConsortiumDocument;
@@ -11,6 +10,7 @@ import health.countersign.domain.Section;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.ledger.Ballot;
 import health.countersign.member.founding.Terms;
+import health.countersign.member.keys.Partners;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -118,7 +118,8 @@ public final class AmendmentText {
             return List.of();
         }
         if (next.partners().isEmpty()) {
-            return List.of("Nobody has partners any more: every member is a party of every new card that names no others");
+            return List.of(
+                    "Nobody has partners any more: every member is a party of every new card that names no others");
         }
         Partners partners = new Partners(next);
         List<String> lines = new ArrayList<>();
@@ -127,9 +128,14 @@ public final class AmendmentText {
             List<OrganizationId> has = next.partners().getOrDefault(member.id(), List.of());
             if (!has.equals(had)) {
                 String instead = had.isEmpty() ? "" : ", instead of " + list(had);
-                lines.add(has.isEmpty()
-                        ? member.id() + " has no partners any more"
-                        : "%s opens its cards with %s%s".formatted(member.id(), Terms.partners(partners, member.id(), has), old.partners().isEmpty() ? ", instead of all members" : instead));
+                lines.add(
+                        has.isEmpty()
+                                ? member.id() + " has no partners any more"
+                                : "%s opens its cards with %s%s"
+                                        .formatted(
+                                                member.id(),
+                                                Terms.partners(partners, member.id(), has),
+                                                old.partners().isEmpty() ? ", instead of all members" : instead));
             }
         }
         return lines;

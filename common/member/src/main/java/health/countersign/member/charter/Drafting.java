@@ -1,9 +1,5 @@
 package health.countersign.member.charter;
 
-import health.countersign.member.keys.Founder;
-import health.countersign.member.keys.Sealers;
-import health.countersign.member.keys.Partners;
-import java.util.Comparator;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.ConsortiumDocument;
@@ -21,6 +17,10 @@ import health.countersign.ledger.AmendmentForm;
 import health.countersign.member.founding.FoundingException;
 import health.countersign.member.founding.MemberFile;
 import health.countersign.member.keys.Agreement;
+import health.countersign.member.keys.Founder;
+import health.countersign.member.keys.Partners;
+import health.countersign.member.keys.Sealers;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,8 @@ public final class Drafting {
     public void remove(OrganizationId id) {
         members.remove(member(id).id());
         partners.remove(id);
-        partners.replaceAll((member, others) -> others.stream().filter(other -> !other.equals(id)).toList());
+        partners.replaceAll((member, others) ->
+                others.stream().filter(other -> !other.equals(id)).toList());
     }
 
     /** With whom a member opens its cards from then on. */
@@ -160,7 +161,10 @@ public final class Drafting {
         try {
             return possible.with(lists);
         } catch (IllegalArgumentException unfit) {
-            throw new FoundingException("%s. Set them in the same amendment, with --partners or --usual-partners".formatted(unfit.getMessage()), unfit);
+            throw new FoundingException(
+                    "%s. Set them in the same amendment, with --partners or --usual-partners"
+                            .formatted(unfit.getMessage()),
+                    unfit);
         }
     }
 
@@ -194,7 +198,8 @@ public final class Drafting {
         }
         // Newcomers last: their services do not run yet.
         return Sealers.usual(members.values().stream()
-                .sorted(Comparator.comparing(member -> before.document().organization(member.id()).isEmpty()))
+                .sorted(Comparator.comparing(
+                        member -> before.document().organization(member.id()).isEmpty()))
                 .map(Founder::of)
                 .toList());
     }

@@ -1,10 +1,6 @@
 package health.countersign.member.founding;
 
-import health.countersign.member.keys.Sealers;
 import health.countersign.domain.EndorsementPolicy;
-import java.util.Optional;
-import java.util.List;
-import java.util.HashMap;
 import health.countersign.domain.Fields;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.OrganizationId;
@@ -15,9 +11,13 @@ import health.countersign.domain.SectionTerms;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.member.keys.Agreement;
 import health.countersign.member.keys.Founder;
+import health.countersign.member.keys.Sealers;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** What founders agree on, as a file: a consortium document without keys and signatures. */
@@ -56,7 +56,9 @@ public final class AgreementFile {
                 fields.has("seal") ? policy("/seal", fields.string("seal")) : Sealers.usual(founders),
                 fields.index("lanes", MOST_LANES),
                 fields.string("ledger"),
-                fields.has("partners") ? Optional.of(fields.object("partners", AgreementFile::partners)) : Optional.empty());
+                fields.has("partners")
+                        ? Optional.of(fields.object("partners", AgreementFile::partners))
+                        : Optional.empty());
         fields.end();
         return agreement;
     }
@@ -74,7 +76,9 @@ public final class AgreementFile {
         Fields fields = Fields.of(tree);
         Map<OrganizationId, List<OrganizationId>> partners = new HashMap<>();
         for (Object member : ((Map<?, ?>) tree).keySet()) {
-            partners.put(new OrganizationId((String) member), fields.list((String) member, id -> new OrganizationId((String) id)));
+            partners.put(
+                    new OrganizationId((String) member),
+                    fields.list((String) member, id -> new OrganizationId((String) id)));
         }
         return partners;
     }
@@ -102,7 +106,9 @@ public final class AgreementFile {
     private SectionTerms terms(Section section, Object tree) {
         Fields fields = Fields.of(tree);
         SectionTerms terms = new SectionTerms(
-                roles(fields, "writers"), roles(fields, "readers"), policy("/sections/%s/policy".formatted(section.wire()), fields.string("policy")));
+                roles(fields, "writers"),
+                roles(fields, "readers"),
+                policy("/sections/%s/policy".formatted(section.wire()), fields.string("policy")));
         fields.end();
         return terms;
     }

@@ -1,12 +1,12 @@
 package health.countersign.member.founding;
 
-import health.countersign.member.keys.Partners;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.LedgerChain;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionTerms;
+import health.countersign.member.keys.Partners;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -73,13 +73,16 @@ public final class Terms {
         }
         Partners partners = new Partners(document);
         List<String> lines = new ArrayList<>(List.of("Partners, with whom each opens its cards"));
-        new TreeMap<>(document.partners()).forEach((member, others) -> lines.add("  %-16s %s".formatted(member, partners(partners, member, others))));
+        new TreeMap<>(document.partners())
+                .forEach((member, others) ->
+                        lines.add("  %-16s %s".formatted(member, partners(partners, member, others))));
         return lines;
     }
 
     /** The partners of one member, and what cannot be written with them. */
     public static String partners(Partners partners, OrganizationId member, List<OrganizationId> others) {
-        String closed = partners.closed(member, others).stream().map(Section::wire).collect(Collectors.joining(", "));
+        String closed =
+                partners.closed(member, others).stream().map(Section::wire).collect(Collectors.joining(", "));
         return others.stream().map(OrganizationId::value).collect(Collectors.joining(", "))
                 + (closed.isEmpty() ? "" : " (they cannot write and approve %s)".formatted(closed));
     }

@@ -1,8 +1,5 @@
 package health.countersign.member.keys;
 
-import java.util.stream.IntStream;
-import java.util.Locale;
-import java.util.HashMap;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.EndorsementPolicy;
@@ -14,12 +11,15 @@ import health.countersign.domain.Section;
 import health.countersign.domain.SectionTerms;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -56,7 +56,13 @@ public record Agreement(
     }
 
     /** One that says nothing of partners. */
-    public Agreement(String id, List<Founder> founders, Map<Section, SectionTerms> sections, EndorsementPolicy sealPolicy, int lanes, String ledger) {
+    public Agreement(
+            String id,
+            List<Founder> founders,
+            Map<Section, SectionTerms> sections,
+            EndorsementPolicy sealPolicy,
+            int lanes,
+            String ledger) {
         this(id, founders, sections, sealPolicy, lanes, ledger, Optional.empty());
     }
 
@@ -79,7 +85,8 @@ public record Agreement(
      */
     public static Agreement trial(int organizations) {
         if (organizations < SMALLEST_TRIAL || organizations > LARGEST_TRIAL) {
-            throw new IllegalArgumentException("a trial has %d to %d organizations".formatted(SMALLEST_TRIAL, LARGEST_TRIAL));
+            throw new IllegalArgumentException(
+                    "a trial has %d to %d organizations".formatted(SMALLEST_TRIAL, LARGEST_TRIAL));
         }
         int fifth = organizations / 5;
         List<Founder> hospitals = numbered("hospital", "medical", organizations - 2 * fifth);
@@ -87,9 +94,15 @@ public record Agreement(
         List<Founder> insurers = numbered("insurer", "insurance", fifth);
         Map<OrganizationId, List<OrganizationId>> lists = new HashMap<>();
         for (int n = 0; n < hospitals.size(); n++) {
-            lists.put(hospitals.get(n).id(), List.of(hospitals.get((n + 1) % hospitals.size()).id(), offices.get(n % fifth).id(), insurers.get(n % fifth).id()));
+            lists.put(
+                    hospitals.get(n).id(),
+                    List.of(
+                            hospitals.get((n + 1) % hospitals.size()).id(),
+                            offices.get(n % fifth).id(),
+                            insurers.get(n % fifth).id()));
         }
-        List<Founder> all = Stream.of(hospitals, offices, insurers).flatMap(List::stream).toList();
+        List<Founder> all =
+                Stream.of(hospitals, offices, insurers).flatMap(List::stream).toList();
         return new Agreement("trial", all, usualSections(), Sealers.committee(all), 1, "embedded", Optional.of(lists));
     }
 
@@ -151,15 +164,20 @@ public record Agreement(
                 sealPolicy,
                 ledger);
         requireFewSealers(bare);
-        Map<OrganizationId, List<OrganizationId>> lists = partners.orElseGet(() -> organizations.size() > FEW ? Partners.usual(bare) : Map.of());
+        Map<OrganizationId, List<OrganizationId>> lists =
+                partners.orElseGet(() -> organizations.size() > FEW ? Partners.usual(bare) : Map.of());
         return amendable(lists.isEmpty() ? bare : new Partners(bare).with(lists));
     }
 
     private void requireFewSealers(ConsortiumDocument document) {
         int sealers = document.resolvedSealPolicy().organizations().size();
         if (sealers > Sealers.MOST) {
-            throw new IllegalArgumentException("%d organizations would seal, and at most %d can: name a committee, such as '%s'"
-                    .formatted(sealers, Sealers.MOST, Sealers.committee(founders).text()));
+            throw new IllegalArgumentException(
+                    "%d organizations would seal, and at most %d can: name a committee, such as '%s'"
+                            .formatted(
+                                    sealers,
+                                    Sealers.MOST,
+                                    Sealers.committee(founders).text()));
         }
     }
 
@@ -167,9 +185,11 @@ public record Agreement(
         int bytes = document.signedBytes().length;
         if (bytes > MOST_BYTES) {
             int members = document.organizations().size();
-            throw new IllegalArgumentException("the document would have %d KiB, and one above %d KiB could never be amended: "
-                    .formatted((bytes + 1023) / 1024, MOST_BYTES / 1024)
-                    + "about %d of these %d members fit".formatted((long) members * MOST_BYTES / bytes, members));
+            throw new IllegalArgumentException(
+                    "the document would have %d KiB, and one above %d KiB could never be amended: "
+                                    .formatted((bytes + 1023) / 1024, MOST_BYTES / 1024)
+                            + "about %d of these %d members fit"
+                                    .formatted((long) members * MOST_BYTES / bytes, members));
         }
         return document;
     }

@@ -101,10 +101,13 @@ public final class ConsortiumDraft {
         List<byte[]> messages = lanes().mapToObj(this::message).toList();
         founders.forEach((founder, keys) -> signed.first.computeIfAbsent(
                 founder,
-                id -> new First(keys.approval().sign(text), messages.stream().map(keys.seal()::sign).toList())));
+                id -> new First(
+                        keys.approval().sign(text),
+                        messages.stream().map(keys.seal()::sign).toList())));
         if (signed.round() == 2) {
             byte[] annex = signed.annex();
-            founders.forEach((founder, keys) -> signed.second.put(founder, keys.approval().sign(annex)));
+            founders.forEach((founder, keys) ->
+                    signed.second.put(founder, keys.approval().sign(annex)));
         }
         return signed;
     }

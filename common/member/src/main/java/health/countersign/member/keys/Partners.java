@@ -130,10 +130,14 @@ public final class Partners {
         ascending.values().removeIf(List::isEmpty);
         List<OrganizationId> lacking = lacking(ascending);
         if (!lacking.isEmpty()) {
-            throw new IllegalArgumentException("%s could open no card, for lack of partners who approve its identity (%s)"
-                    .formatted(
-                            lacking.stream().map(OrganizationId::value).collect(Collectors.joining(", ")),
-                            document.terms(Section.IDENTITY).orElseThrow().policy().text()));
+            throw new IllegalArgumentException(
+                    "%s could open no card, for lack of partners who approve its identity (%s)"
+                            .formatted(
+                                    lacking.stream().map(OrganizationId::value).collect(Collectors.joining(", ")),
+                                    document.terms(Section.IDENTITY)
+                                            .orElseThrow()
+                                            .policy()
+                                            .text()));
         }
         return new ConsortiumDocument(
                 document.version(),

@@ -1,9 +1,5 @@
 package health.countersign.member.keys;
 
-import health.countersign.member.founding.Home;
-import health.countersign.platform.auth.LocalIssuer;
-import java.time.InstantSource;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,10 +18,14 @@ import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.Verifier;
 import health.countersign.member.charter.Drafting;
 import health.countersign.member.founding.FoundingException;
+import health.countersign.member.founding.Home;
 import health.countersign.member.founding.MemberFile;
 import health.countersign.member.keys.ConsortiumFounding.Founded;
+import health.countersign.platform.auth.LocalIssuer;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +53,8 @@ class LargeConsortiumTest {
         Consortium read = ConsortiumFile.read(founding.file(), ed25519);
         Verifier verifier = new Verifier(read, ed25519);
         for (int lane = 0; lane < 4; lane++) {
-            assertThat(verifier.judgeGenesis(founded.genesis().get(lane), lane).violation()).isEmpty();
+            assertThat(verifier.judgeGenesis(founded.genesis().get(lane), lane).violation())
+                    .isEmpty();
         }
         assertThat(read.document().sealPolicy().text()).isEqualTo(COMMITTEE);
         assertThat(read.document().partners()).hasSize(42);
@@ -65,17 +66,22 @@ class LargeConsortiumTest {
 
         assertThat(partners.get(FIRST)).isEqualTo(ids("hospital-002", "insurer-001", "office-001"));
         assertThat(partners.get(id("hospital-021"))).isEqualTo(ids("hospital-001", "insurer-007", "office-007"));
-        assertThat(partners.values().stream().flatMap(List::stream).collect(Collectors.groupingBy(id -> id, Collectors.counting())))
+        assertThat(partners.values().stream()
+                        .flatMap(List::stream)
+                        .collect(Collectors.groupingBy(id -> id, Collectors.counting())))
                 .hasSize(35)
-                .allSatisfy((id, times) -> assertThat(times).isEqualTo(id.value().startsWith("hospital") ? 1 : 3));
+                .allSatisfy(
+                        (id, times) -> assertThat(times).isEqualTo(id.value().startsWith("hospital") ? 1 : 3));
     }
 
     @Test
     void policiesOfTheFoundersOwnGetAsManyPartnersAsTheyNeed() {
         Agreement usual = usual(35);
         SectionTerms identity = usual.sections().get(Section.IDENTITY);
-        SectionTerms strict = new SectionTerms(identity.writers(), identity.readers(), PolicyText.parse("all(insurer-005, 2 of (role:medical))"));
-        Agreement own = new Agreement("own", usual.founders(), Map.of(Section.IDENTITY, strict), usual.sealPolicy(), 1, "embedded");
+        SectionTerms strict = new SectionTerms(
+                identity.writers(), identity.readers(), PolicyText.parse("all(insurer-005, 2 of (role:medical))"));
+        Agreement own = new Agreement(
+                "own", usual.founders(), Map.of(Section.IDENTITY, strict), usual.sealPolicy(), 1, "embedded");
 
         assertThat(document(own).partners().get(FIRST)).isEqualTo(ids("hospital-002", "hospital-003", "insurer-005"));
     }
@@ -96,18 +102,27 @@ class LargeConsortiumTest {
                         ids("hospital-001", "hospital-002"), "its own partner")
                 .forEach((partners, words) -> {
                     Agreement trial = Agreement.trial(5);
-                    Map<OrganizationId, List<OrganizationId>> lists = new HashMap<>(trial.partners().orElseThrow());
+                    Map<OrganizationId, List<OrganizationId>> lists =
+                            new HashMap<>(trial.partners().orElseThrow());
                     lists.put(FIRST, partners);
-                    assertThatThrownBy(() -> document(trial.withPartners(lists))).hasMessageContaining(words);
+                    assertThatThrownBy(() -> document(trial.withPartners(lists)))
+                            .hasMessageContaining(words);
                 });
     }
 
     @Test
     void tooManySealersAreRefusedWithACommitteeThatWouldDo() {
         Agreement usual = usual(33);
-        Agreement all = new Agreement("all", usual.founders(), usual.sections(), Agreement.majority(usual.founders().stream().map(Founder::id).toList()), 1, "embedded");
+        Agreement all = new Agreement(
+                "all",
+                usual.founders(),
+                usual.sections(),
+                Agreement.majority(usual.founders().stream().map(Founder::id).toList()),
+                1,
+                "embedded");
 
-        assertThatThrownBy(() -> document(all)).hasMessageContainingAll("33 organizations would seal", "at most 32", COMMITTEE);
+        assertThatThrownBy(() -> document(all))
+                .hasMessageContainingAll("33 organizations would seal", "at most 32", COMMITTEE);
     }
 
     @Test
@@ -118,7 +133,9 @@ class LargeConsortiumTest {
 
         assertThatThrownBy(() -> document(Agreement.usual("wordy", founders, "embedded")))
                 .hasMessageContainingAll("could never be amended", "about 18 of these 20 members fit");
-        assertThat(amended(Agreement.usual("wordy", founders.subList(2, 20), "embedded")).version()).isEqualTo(2);
+        assertThat(amended(Agreement.usual("wordy", founders.subList(2, 20), "embedded"))
+                        .version())
+                .isEqualTo(2);
     }
 
     @Test
@@ -143,13 +160,17 @@ class LargeConsortiumTest {
         drafting.usualPartners();
         ConsortiumDocument next = drafting.amendment().document();
         assertThat(next.sealPolicy()).isEqualTo(many.sealPolicy());
-        assertThat(next.partners()).hasSize(79).containsAllEntriesOf(epoch.document().partners());
+        assertThat(next.partners())
+                .hasSize(79)
+                .containsAllEntriesOf(epoch.document().partners());
     }
 
     private MemberFile newcomer() throws IOException {
-        Map<String, Object> keySet = LocalIssuer.at(directory.resolve("tokens.key"), "hospice", InstantSource.system()).keySet();
+        Map<String, Object> keySet = LocalIssuer.at(directory.resolve("tokens.key"), "hospice", InstantSource.system())
+                .keySet();
         Founder founder = Founder.of("a-hospice", "Hospice", "medical");
-        Path file = new Home(directory, ed25519).prepare(founder, URI.create("https://hospice.example"), directory.resolve("offline"), () -> keySet);
+        Path file = new Home(directory, ed25519)
+                .prepare(founder, URI.create("https://hospice.example"), directory.resolve("offline"), () -> keySet);
         return MemberFile.read(file, ed25519);
     }
 
@@ -164,7 +185,8 @@ class LargeConsortiumTest {
     }
 
     private ConsortiumDocument document(Agreement agreement) {
-        return agreement.document(agreement.founders().stream().map(this::member).toList());
+        return agreement.document(
+                agreement.founders().stream().map(this::member).toList());
     }
 
     private Organization member(Founder founder) {
@@ -173,7 +195,11 @@ class LargeConsortiumTest {
             keys.add(ed25519.signingKey(Ed25519.newSeed()).publicKey());
         }
         PublicKey wrapping = WrappingKey.of(Ed25519.newSeed()).publicKey();
-        return new Organization(founder.id(), founder.name(), founder.roles(), new Organization.Keys(keys.get(0), keys.get(1), keys.get(2), wrapping));
+        return new Organization(
+                founder.id(),
+                founder.name(),
+                founder.roles(),
+                new Organization.Keys(keys.get(0), keys.get(1), keys.get(2), wrapping));
     }
 
     private static OrganizationId id(String id) {

@@ -1,27 +1,24 @@
 package health.countersign.app.demo;
 
-import health.countersign.app.client.Reply;
-import health.countersign.json.JsonLimits;
-import health.countersign.json.StrictJson;
-import health.countersign.domain.ConsortiumDocument;
-import health.countersign.domain.Fields;
-import health.countersign.domain.Amendment;
-import health.countersign.domain.OrganizationId;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Map;
 import health.countersign.app.attack.Cast;
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.client.ChangeStream;
 import health.countersign.app.client.Members;
 import health.countersign.app.client.Outcomes;
+import health.countersign.app.client.Reply;
 import health.countersign.app.client.Retrying;
 import health.countersign.app.client.Tokens;
 import health.countersign.app.consortium.Addresses;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.Scopes;
+import health.countersign.domain.Amendment;
 import health.countersign.domain.Consortium;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Fields;
+import health.countersign.domain.OrganizationId;
+import health.countersign.json.JsonLimits;
+import health.countersign.json.StrictJson;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.ConsortiumFile;
@@ -30,6 +27,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /** A visitor of a running consortium, with a Vert.x of its own: everything it does goes through public endpoints. */
 public final class Visit implements AutoCloseable {
@@ -61,17 +61,31 @@ public final class Visit implements AutoCloseable {
     }
 
     private void listen(OrganizationId organization) {
-        streams.computeIfAbsent(organization, id -> ChangeStream.follow(vertx, clients.addresses().notification(), () -> issuer.watching(id, "demo", Scopes.ALL), new JsonObject(), ChangeStream.NOW, clients.outcomes()).await());
+        streams.computeIfAbsent(
+                organization,
+                id -> ChangeStream.follow(
+                                vertx,
+                                clients.addresses().notification(),
+                                () -> issuer.watching(id, "demo", Scopes.ALL),
+                                new JsonObject(),
+                                ChangeStream.NOW,
+                                clients.outcomes())
+                        .await());
     }
 
     /** Where members have partners nobody hears of all cards, so each author listens; gives the document in force. */
     public ConsortiumDocument listenAsAuthors() {
         Cast founders = Cast.of(clients.consortium().document());
-        Reply reply = clients.retrying().send(() -> members.of(founders.author()).get("/v1/consortium/amendments")).await();
+        Reply reply = clients.retrying()
+                .send(() -> members.of(founders.author()).get("/v1/consortium/amendments"))
+                .await();
         List<Amendment> amendments = reply.isDone()
-                ? Fields.of(StrictJson.read(reply.body().getBytes(), AMENDMENTS)).list("amendments", Amendment::of)
+                ? Fields.of(StrictJson.read(reply.body().getBytes(), AMENDMENTS))
+                        .list("amendments", Amendment::of)
                 : List.of();
-        ConsortiumDocument document = amendments.isEmpty() ? founders.document() : amendments.get(amendments.size() - 1).document();
+        ConsortiumDocument document = amendments.isEmpty()
+                ? founders.document()
+                : amendments.get(amendments.size() - 1).document();
         founders.medical().stream().filter(document.partners()::containsKey).forEach(this::listen);
         return document;
     }

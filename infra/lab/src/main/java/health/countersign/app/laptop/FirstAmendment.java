@@ -71,7 +71,8 @@ public final class FirstAmendment {
     private void make(ConsortiumFiles files, Epoch founded) throws IOException {
         OrganizationId first = founded.members().get(0);
         if (!isEntered(first)) {
-            Buffer amendment = Buffer.buffer(CanonicalJson.bytes(signed(files, founded).tree()));
+            Buffer amendment =
+                    Buffer.buffer(CanonicalJson.bytes(signed(files, founded).tree()));
             ask(first, () -> members.of(first).post("/v1/consortium/amendments", amendment, Optional.empty()));
         }
         founded.members().forEach(this::awaitEntered);
@@ -109,7 +110,8 @@ public final class FirstAmendment {
 
     private Reply ask(OrganizationId member, Supplier<Future<Reply>> request) {
         Reply reply = retrying.send(request)
-                .recover(away -> Future.failedFuture(failure("the service of %s does not answer".formatted(member), away)))
+                .recover(away ->
+                        Future.failedFuture(failure("the service of %s does not answer".formatted(member), away)))
                 .await();
         if (!reply.isDone()) {
             throw failure("the service of %s says: %s".formatted(member, reply.problem()), null);

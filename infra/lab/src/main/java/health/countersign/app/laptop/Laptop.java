@@ -19,20 +19,15 @@ import health.countersign.embedded.ledger.LedgerSettings;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Ed25519;
-import health.countersign.member.keys.Agreement;
 import health.countersign.member.keys.ConsortiumFounding;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topics;
 import io.vertx.core.Vertx;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
 /** Everything in one JVM: broker, ledger, consortium, members, validator, notification. Blocks: not for event loops. */
 public final class Laptop implements AutoCloseable {

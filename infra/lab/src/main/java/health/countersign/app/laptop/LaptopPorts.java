@@ -69,7 +69,9 @@ public record LaptopPorts(int dashboard, int kafka, int ledger) {
         if (dashboard == 0) {
             return new FreeProgramPorts();
         }
-        ProgramPorts above = organizations > BELOW_KAFKA ? ProgramPorts.wide(dashboard + 1, organizations) : ProgramPorts.from(dashboard + 1);
+        ProgramPorts above = organizations > BELOW_KAFKA
+                ? ProgramPorts.wide(dashboard + 1, organizations)
+                : ProgramPorts.from(dashboard + 1);
         return new ProgramPorts() {
             @Override
             public int api(ProgramKind program, int organization) {

@@ -1,12 +1,12 @@
 package health.countersign.app.load;
 
-import java.util.function.Predicate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -21,7 +21,8 @@ final class Activity {
     private static final Path THREADS = Path.of("/proc/self/task");
     private static final String WAKE_UPS = "voluntary_ctxt_switches:";
     private static final String REQUESTS = "kafka.network:type=RequestMetrics,name=RequestsPerSec,*";
-    private static final String LOG_BYTES = "kafka.server:type=BrokerTopicMetrics,name=BytesInPerSec,topic=countersign*";
+    private static final String LOG_BYTES =
+            "kafka.server:type=BrokerTopicMetrics,name=BytesInPerSec,topic=countersign*";
 
     private final Counts begun = Counts.now();
 
@@ -34,7 +35,8 @@ final class Activity {
 
     Counts sinceBegun() {
         Counts now = Counts.now();
-        return new Counts(now.wakeUps() - begun.wakeUps(), now.requests() - begun.requests(), now.logBytes() - begun.logBytes());
+        return new Counts(
+                now.wakeUps() - begun.wakeUps(), now.requests() - begun.requests(), now.logBytes() - begun.logBytes());
     }
 
     private static long countWakeUps() {

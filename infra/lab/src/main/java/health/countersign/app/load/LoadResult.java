@@ -18,7 +18,8 @@ public record LoadResult(
         Map<String, Double> cpuSeconds,
         SignatureCost signatures,
         Activity.Counts activity,
-        LedgerBytes.Written ledger, int organizations) {
+        LedgerBytes.Written ledger,
+        int organizations) {
     /** Whether everything was confirmed and nothing piled up. */
     public boolean held() {
         return measured.held();
@@ -65,7 +66,10 @@ public record LoadResult(
     }
 
     private List<String> inThisProcess(int confirmed) {
-        double each = cpuSeconds.values().stream().mapToDouble(seconds -> 1_000 * seconds).sum() / confirmed;
+        double each = cpuSeconds.values().stream()
+                        .mapToDouble(seconds -> 1_000 * seconds)
+                        .sum()
+                / confirmed;
         return List.of(
                 "for each change      threads of this process woke up %,d times, its broker had %,d requests"
                         .formatted(activity.wakeUps() / confirmed, activity.requests() / confirmed),

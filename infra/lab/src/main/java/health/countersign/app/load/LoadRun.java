@@ -1,11 +1,11 @@
 package health.countersign.app.load;
 
-import health.countersign.domain.ConsortiumDocument;
 import health.countersign.app.attack.Cast;
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
+import health.countersign.domain.ConsortiumDocument;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,12 @@ public final class LoadRun {
      * @param document the one in force
      * @param processes whose processor time is counted besides that of this one
      */
-    public LoadRun(ConsortiumClients clients, ConsortiumDocument document, Console console, LoadSettings settings, List<Long> processes) {
+    public LoadRun(
+            ConsortiumClients clients,
+            ConsortiumDocument document,
+            Console console,
+            LoadSettings settings,
+            List<Long> processes) {
         this.clients = clients;
         this.document = document;
         this.console = console;
@@ -97,7 +102,10 @@ public final class LoadRun {
 
     /** Of a card, on average. */
     private double parties() {
-        return document.partners().values().stream().mapToInt(partners -> partners.size() + 1).average().orElse(document.organizations().size());
+        return document.partners().values().stream()
+                .mapToInt(partners -> partners.size() + 1)
+                .average()
+                .orElse(document.organizations().size());
     }
 
     private Measured send(String task, int changes, double rate) throws Exception {

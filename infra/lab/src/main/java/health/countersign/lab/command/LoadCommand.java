@@ -158,7 +158,9 @@ public final class LoadCommand implements Callable<Integer> {
         ConsortiumFiles files = new ConsortiumFiles(place);
         LogFile.to(files.log(), parent.verbose());
         try {
-            return realLedger ? onRealLedger(console, settings, files, founders) : onLaptop(console, settings, files, founders);
+            return realLedger
+                    ? onRealLedger(console, settings, files, founders)
+                    : onLaptop(console, settings, files, founders);
         } finally {
             LogFile.quiet(false);
             Temporary.remove(place);
@@ -167,22 +169,26 @@ public final class LoadCommand implements Callable<Integer> {
 
     private Agreement founders() {
         try {
-            return organizations.map(Agreement::trial).orElseGet(Agreement::laptop).withLanes(1);
+            return organizations
+                    .map(Agreement::trial)
+                    .orElseGet(Agreement::laptop)
+                    .withLanes(1);
         } catch (IllegalArgumentException wrong) {
             throw CommandFailure.usage("--organizations: " + wrong.getMessage());
         }
     }
 
-    private int onLaptop(Console console, LoadSettings settings, ConsortiumFiles files, Agreement founders) throws Exception {
-        LaptopSettings laptop =
-                new LaptopSettings(files, LaptopPorts.free(), founders);
+    private int onLaptop(Console console, LoadSettings settings, ConsortiumFiles files, Agreement founders)
+            throws Exception {
+        LaptopSettings laptop = new LaptopSettings(files, LaptopPorts.free(), founders);
         try (Laptop running = Starting.start(console, laptop)) {
             return measure(console, settings, running.files(), Optional.empty());
         }
     }
 
     /** The same consortium twice on the same node: what differs is how many changes a transaction may have. */
-    private int onRealLedger(Console console, LoadSettings settings, ConsortiumFiles files, Agreement founders) throws Exception {
+    private int onRealLedger(Console console, LoadSettings settings, ConsortiumFiles files, Agreement founders)
+            throws Exception {
         try (RealLedger ledger = RealLedger.start(files.ledger(), console)) {
             processes.addAll(ledger.processes());
             LoadResult single;
@@ -198,9 +204,9 @@ public final class LoadCommand implements Callable<Integer> {
         }
     }
 
-    private static LaptopSettings on(RealLedger ledger, ConsortiumFiles files, Agreement founders, Map<String, String> validator) {
-        return new LaptopSettings(
-                files, LaptopPorts.free(), founders, Optional.of(ledger.address()), validator);
+    private static LaptopSettings on(
+            RealLedger ledger, ConsortiumFiles files, Agreement founders, Map<String, String> validator) {
+        return new LaptopSettings(files, LaptopPorts.free(), founders, Optional.of(ledger.address()), validator);
     }
 
     private LoadRun begun(Console console, LoadSettings settings, Visit visit) throws Exception {

@@ -1,7 +1,5 @@
 package health.countersign.lab.command;
 
-import health.countersign.app.laptop.FirstAmendment;
-import java.nio.file.Files;
 import health.countersign.app.cluster.Copies;
 import health.countersign.app.command.DirectoryOption;
 import health.countersign.app.console.CommandFailure;
@@ -11,11 +9,13 @@ import health.countersign.app.console.LogFile;
 import health.countersign.app.console.ShellLine;
 import health.countersign.app.consortium.Addresses;
 import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.laptop.FirstAmendment;
 import health.countersign.app.laptop.Laptop;
 import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.app.laptop.LaptopSettings;
 import health.countersign.member.founding.AgreementFile;
 import health.countersign.member.keys.Agreement;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -64,7 +64,7 @@ public final class UpCommand implements Callable<Integer> {
             paramLabel = "FILE",
             description = "File with the founders' agreement, for the first start (JSON with id, founders, sections, "
                     + "seal, partners, lanes and ledger). Default: two hospitals, a clinic, a billing office and an "
- + "insurer.")
+                    + "insurer.")
     private Path agreement;
 
     @Option(

@@ -1,17 +1,17 @@
 package health.countersign.app.laptop;
 
-import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.app.consortium.ProgramKind;
-import java.util.HashSet;
-import java.util.ArrayList;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.app.console.CommandFailure;
+import health.countersign.app.consortium.ProgramKind;
+import health.countersign.app.consortium.ProgramPorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LaptopPortsTest {
@@ -33,7 +33,8 @@ class LaptopPortsTest {
     void noTwoProgramsHaveTheSamePortHoweverManyTheyAre() {
         for (int organizations : List.of(5, 11, 12, 101, 500)) {
             ProgramPorts ports = new LaptopPorts(8080, 9092, 9984).programs(organizations);
-            List<Integer> all = new ArrayList<>(List.of(9092, 9984, 9985, ports.sharedManagement(0), ports.sharedManagement(1)));
+            List<Integer> all =
+                    new ArrayList<>(List.of(9092, 9984, 9985, ports.sharedManagement(0), ports.sharedManagement(1)));
             for (int n = 0; n < organizations; n++) {
                 all.add(ports.api(ProgramKind.SERVICE, n));
                 all.add(ports.api(ProgramKind.NOTIFICATION, n));

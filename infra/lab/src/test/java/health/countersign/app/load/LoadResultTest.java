@@ -36,7 +36,12 @@ class LoadResultTest {
 
     private static Iterable<String> lines(Measured measured, Activity.Counts activity) {
         return new LoadResult(
-                        measured, Map.of("java 1", 0.1), new SignatureCost(2), activity, new LedgerBytes.Written(1, 1), 50)
+                        measured,
+                        Map.of("java 1", 0.1),
+                        new SignatureCost(2),
+                        activity,
+                        new LedgerBytes.Written(1, 1),
+                        50)
                 .lines();
     }
 }

@@ -19,7 +19,7 @@ final class SettingsOptions {
             paramLabel = "PORT",
             description = "Port of the first service in DIR. Other services use the ports after it. "
                     + "Notification services use ports 100 higher, and management ports are 1000 higher; with more than "
- + "100 organizations 500 and 2000 (default: "
+                    + "100 organizations 500 and 2000 (default: "
                     + ProgramPorts.USUAL + ").")
     private int port = ProgramPorts.USUAL;
 

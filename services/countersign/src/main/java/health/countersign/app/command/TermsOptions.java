@@ -33,10 +33,13 @@ final class TermsOptions {
             names = "--seal",
             paramLabel = "POLICY",
             description = "Who must seal a batch. Default: as before; a majority of all follows the members, "
- + "and becomes one of five when they are more than 32.")
+                    + "and becomes one of five when they are more than 32.")
     private String seal;
 
-    @Option(names = "--partners", paramLabel = "ID=IDS", description = "Members with whom a member opens its cards, with commas. May be repeated.")
+    @Option(
+            names = "--partners",
+            paramLabel = "ID=IDS",
+            description = "Members with whom a member opens its cards, with commas. May be repeated.")
     private Map<String, String> partners = new TreeMap<>();
 
     @Option(names = "--usual-partners", description = "Choose partners for all who could open no card otherwise.")
@@ -73,7 +76,9 @@ final class TermsOptions {
         if (usualPartners) {
             drafting.usualPartners();
         }
-        partners.forEach((member, others) -> drafting.partners(new OrganizationId(member), words(others).map(OrganizationId::new).toList()));
+        partners.forEach((member, others) -> drafting.partners(
+                new OrganizationId(member),
+                words(others).map(OrganizationId::new).toList()));
     }
 
     private static Set<Role> roles(String list) {

@@ -1,7 +1,5 @@
 package health.countersign.app.consortium;
 
-import java.util.stream.Stream;
-import java.nio.file.Files;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
@@ -15,12 +13,14 @@ import health.countersign.member.founding.MemberFile;
 import health.countersign.member.keys.Agreement;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The directory of a consortium, and the settings of its programs. */
 public final class ConsortiumFolder {

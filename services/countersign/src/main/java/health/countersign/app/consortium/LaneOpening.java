@@ -1,12 +1,11 @@
 package health.countersign.app.consortium;
 
-import java.util.stream.Collectors;
-import health.countersign.ledger.LedgerException;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.consortium.Backbone.LedgerAddress;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Ledger;
+import health.countersign.ledger.LedgerException;
 import health.countersign.ledger.Transaction;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 
 /** Puts the lanes' first transactions on a ledger; those that are there already stay as they are. */
 public final class LaneOpening {
@@ -46,7 +46,14 @@ public final class LaneOpening {
             throw CommandFailure.unreachable(
                     "the ledger does not have all lanes after %d s; try again".formatted(patience.toSeconds()), late);
         } catch (LedgerException failed) {
-            throw CommandFailure.unreachable("the lanes cannot be opened at %s: %s".formatted(nodes.stream().map(node -> node.api().toString()).collect(Collectors.joining(", ")), failed.getMessage()), failed);
+            throw CommandFailure.unreachable(
+                    "the lanes cannot be opened at %s: %s"
+                            .formatted(
+                                    nodes.stream()
+                                            .map(node -> node.api().toString())
+                                            .collect(Collectors.joining(", ")),
+                                    failed.getMessage()),
+                    failed);
         } finally {
             ledger.close();
             vertx.close().await();

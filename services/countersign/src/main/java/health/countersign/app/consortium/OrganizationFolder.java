@@ -1,9 +1,9 @@
 package health.countersign.app.consortium;
 
-import health.countersign.app.consortium.ServiceTokenSettings.KeySets;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import health.countersign.app.consortium.ServiceTokenSettings.KeySets;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
@@ -116,7 +116,8 @@ public final class OrganizationFolder {
         return tree(kind, backbone, ports, Audiences.ofOneMachine(files), KeySets.SHARED);
     }
 
-    private Map<String, Object> tree(ProgramKind kind, Backbone backbone, ProgramPorts ports, Audiences audiences, KeySets keySets)
+    private Map<String, Object> tree(
+            ProgramKind kind, Backbone backbone, ProgramPorts ports, Audiences audiences, KeySets keySets)
             throws IOException {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("management", Map.of("port", ports.management(kind, index)));
@@ -132,7 +133,9 @@ public final class OrganizationFolder {
         }
         if (kind != ProgramKind.VALIDATOR) {
             tree.put("http", Map.of("port", ports.api(kind, index)));
-            tree.put("auth", kind == ProgramKind.SERVICE ? serviceAuth(ports, audiences, keySets) : streamAuth(audiences));
+            tree.put(
+                    "auth",
+                    kind == ProgramKind.SERVICE ? serviceAuth(ports, audiences, keySets) : streamAuth(audiences));
         }
         return tree;
     }
@@ -165,7 +168,8 @@ public final class OrganizationFolder {
         tree.put("pace", Map.of("min-interval", backbone.betweenBatches().toMillis() + "ms"));
     }
 
-    private Map<String, Object> serviceAuth(ProgramPorts ports, Audiences audiences, KeySets keySets) throws IOException {
+    private Map<String, Object> serviceAuth(ProgramPorts ports, Audiences audiences, KeySets keySets)
+            throws IOException {
         Map<String, Object> issuers = new LinkedHashMap<>(people());
         issuers.putAll(calls.issuers(id(), keySets));
         Map<String, Object> auth = new LinkedHashMap<>();

@@ -1,8 +1,5 @@
 package health.countersign.app.consortium;
 
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Set;
 import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Organization;
@@ -13,9 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -71,7 +71,9 @@ final class ServiceTokenSettings {
             if (!other.equals(organization)) {
                 Path keys = keySets == KeySets.SHARED ? shared(other) : copied(other, organization);
                 String jwks = files.organization(organization).relativize(keys).toString();
-                issuers.put(issuer(other), Map.of("issuer", issuer(other), "jwks", jwks, "organizations", List.of(other.value())));
+                issuers.put(
+                        issuer(other),
+                        Map.of("issuer", issuer(other), "jwks", jwks, "organizations", List.of(other.value())));
             }
         }
         return issuers;

@@ -152,13 +152,17 @@ class AmendingTest {
         as("clinic", "amend --usual-partners --no-partners").is(Exit.USAGE, "cannot be used with");
 
         String fingerprint = as("clinic", "amend --usual-partners --partners clinic=hospital-b,hospital-a")
-                .is(Exit.OK,
+                .is(
+                        Exit.OK,
                         "clinic opens its cards with hospital-a, hospital-b (they cannot write and approve billing, ",
                         "hospital-a opens its cards with billing-office, hospital-b, insurer, instead of all members")
                 .fingerprint();
         agree("@data/amendment.json", fingerprint, "clinic", "insurer", "hospital-a");
 
-        assertThat(as("clinic", "amend --policy medical=all(role:medical)").is(Exit.OK).text()).doesNotContain("partners", "opens");
+        assertThat(as("clinic", "amend --policy medical=all(role:medical)")
+                        .is(Exit.OK)
+                        .text())
+                .doesNotContain("partners", "opens");
         as("clinic", "amend --remove hospital-a").is(Exit.OK, "clinic opens its cards with hospital-b (");
         as("clinic", "amend --remove hospital-b").is(Exit.USAGE, "hospital-a could open no card");
         as("clinic", "amend --no-partners").is(Exit.OK, "Nobody has partners any more");

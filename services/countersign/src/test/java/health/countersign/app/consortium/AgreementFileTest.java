@@ -1,14 +1,14 @@
 package health.countersign.app.consortium;
 
-import health.countersign.member.founding.Terms;
-import health.countersign.domain.ConsortiumDocument;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.app.console.CommandFailure;
+import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Section;
 import health.countersign.member.founding.AgreementFile;
 import health.countersign.member.founding.FoundingException;
+import health.countersign.member.founding.Terms;
 import health.countersign.member.keys.Agreement;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +81,9 @@ class AgreementFileTest {
                 "\"seal\": \"2 of (lab, ward, desk)\"",
                 "\"partners\": {\"ward\": [\"lab\", \"desk\"], \"lab\": [\"ward\"]}")));
 
-        ConsortiumDocument document = ConsortiumFolder.make(new ConsortiumFiles(directory.resolve("data")), agreement).consortium().document();
+        ConsortiumDocument document = ConsortiumFolder.make(new ConsortiumFiles(directory.resolve("data")), agreement)
+                .consortium()
+                .document();
 
         assertThat(document.sealPolicy().text()).isEqualTo("2 of (desk, lab, ward)");
         assertThat(Terms.partners(document)).anyMatch(line -> line.matches(" +ward +desk, lab"));
@@ -89,7 +91,8 @@ class AgreementFileTest {
 
     @Test
     void partnersThatAreRefusedLeaveNothingBehind() throws Exception {
-        Agreement agreement = AgreementFile.read(write(AGREEMENT.replace("\"lanes\"", "\"partners\": {\"ward\": [\"lab\"]}, \"lanes\"")));
+        Agreement agreement = AgreementFile.read(
+                write(AGREEMENT.replace("\"lanes\"", "\"partners\": {\"ward\": [\"lab\"]}, \"lanes\"")));
         ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
 
         assertThatThrownBy(() -> ConsortiumFolder.make(files, agreement))
