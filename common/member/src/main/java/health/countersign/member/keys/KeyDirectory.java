@@ -17,18 +17,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The files with an organization's private keys: one for each use, readable by their owner only, in a directory that
- * nobody else may enter. Keys that replace them are added to one more file, and none is ever removed.
+ * nobody else may enter. Keys that replace them are added to one more file. Only wrapping keys are ever
+ * destroyed.
  */
 public final class KeyDirectory {
     /** What a key is for; each use has a key and a file of its own. */
@@ -51,6 +54,10 @@ public final class KeyDirectory {
     public static final String LATER = "later.key";
 
     private static final JsonLimits LIMITS = JsonLimits.ofBytes(1_000_000);
+    private static final List<Use> WORKING = List.of(Use.APPROVAL, Use.SEAL, Use.WRAPPING);
+
+    /** All that the first wrapping key's file says afterwards. The file stays: installations mount it by name. */
+    private static final Map<String, Object> DESTROYED = Map.of("v", 1L, "use", "wrapping", "destroyed", true);
 
     private final Path directory;
     private final Ed25519 ed25519;
@@ -75,15 +82,13 @@ public final class KeyDirectory {
     }
 
     /**
-     * The keys that services use.
+     * The oldest working keys whose wrapping key is not destroyed.
      *
      * @throws MalformedException if a file is not what it must be, or is open to others
      */
     public OrganizationKeys read() throws IOException {
-        return new OrganizationKeys(
-                ed25519.signingKey(secret(Use.APPROVAL)),
-                ed25519.signingKey(secret(Use.SEAL)),
-                WrappingKey.of(secret(Use.WRAPPING)));
+        List<OrganizationKeys> all = working();
+        return all.get(all.size() - 1);
     }
 
     /**
@@ -93,8 +98,7 @@ public final class KeyDirectory {
     public Organization.Keys renew(Path offline) throws IOException {
         PrivateFiles.makeDirectory(directory);
         PrivateFiles.makeDirectory(offline);
-        List<Use> working = List.of(Use.APPROVAL, Use.SEAL, Use.WRAPPING);
-        for (Use use : working) {
+        for (Use use : WORKING) {
             if (Files.notExists(file(use))) {
                 generate(use);
             }
@@ -102,26 +106,76 @@ public final class KeyDirectory {
         PublicKey recovery = new KeyDirectory(offline, ed25519)
                 .addLater(List.of(Use.RECOVERY))
                 .get(0);
-        List<PublicKey> keys = addLater(working);
+        List<PublicKey> keys = addLater(WORKING);
         return new Organization.Keys(keys.get(0), keys.get(1), recovery, keys.get(2));
     }
 
     /** The working keys of all generations; it looks here again when it misses some. */
     public KeyRing ring() throws IOException {
-        return new KeyRing(() -> {
-            List<OrganizationKeys> all = new ArrayList<>(List.of(read()));
-            for (Map<Use, byte[]> later : later()) {
-                if (later.keySet().containsAll(Set.of(Use.APPROVAL, Use.SEAL, Use.WRAPPING))) {
-                    all.add(
-                            0,
-                            new OrganizationKeys(
-                                    ed25519.signingKey(later.get(Use.APPROVAL)),
-                                    ed25519.signingKey(later.get(Use.SEAL)),
-                                    WrappingKey.of(later.get(Use.WRAPPING))));
-                }
+        return new KeyRing(this::working, later().stream().anyMatch(later -> later.containsKey(Use.APPROVAL)));
+    }
+
+    /** The newest first. A generation without its wrapping key counts as lost, and signs nothing either. */
+    private List<OrganizationKeys> working() throws IOException {
+        List<OrganizationKeys> all = new ArrayList<>();
+        for (Map<Use, byte[]> secrets : generations()) {
+            if (secrets.keySet().containsAll(WORKING)) {
+                all.add(
+                        0,
+                        new OrganizationKeys(
+                                ed25519.signingKey(secrets.get(Use.APPROVAL)),
+                                ed25519.signingKey(secrets.get(Use.SEAL)),
+                                WrappingKey.of(secrets.get(Use.WRAPPING))));
             }
-            return List.copyOf(all);
-        });
+        }
+        if (all.isEmpty()) {
+            throw new MalformedException(
+                    "", "the key in %s is destroyed, and %s has no later one".formatted(file(Use.WRAPPING), LATER));
+        }
+        return List.copyOf(all);
+    }
+
+    private List<Map<Use, byte[]>> generations() throws IOException {
+        Map<Use, byte[]> first = new EnumMap<>(Use.class);
+        first.put(Use.APPROVAL, secret(Use.APPROVAL));
+        first.put(Use.SEAL, secret(Use.SEAL));
+        firstWrapping().ifPresent(secret -> first.put(Use.WRAPPING, secret));
+        return Stream.concat(Stream.of(first), later().stream()).toList();
+    }
+
+    private Optional<byte[]> firstWrapping() throws IOException {
+        return read(
+                file(Use.WRAPPING),
+                tree -> DESTROYED.equals(tree) ? Optional.empty() : Optional.of(secret(Use.WRAPPING, tree)));
+    }
+
+    /** The public halves of the wrapping keys that are here. */
+    public List<PublicKey> wrappingKeys() throws IOException {
+        return working().stream().map(keys -> keys.wrapping().publicKey()).toList();
+    }
+
+    /**
+     * Overwrites and removes the private halves of these wrapping keys. All other keys stay, also if it is broken off.
+     *
+     * @throws IllegalArgumentException if no wrapping key would be left
+     */
+    public void destroyWrappingKeys(Collection<PublicKey> replaced) throws IOException {
+        if (replaced.containsAll(wrappingKeys())) {
+            throw new IllegalArgumentException("the last wrapping key in " + directory + " is not destroyed");
+        }
+        Predicate<byte[]> doomed = secret -> replaced.contains(publicKey(Use.WRAPPING, secret));
+        List<Map<Use, byte[]>> later = later();
+        boolean changed = false;
+        for (Map<Use, byte[]> secrets : later) {
+            changed |= secrets.entrySet().removeIf(key -> key.getKey() == Use.WRAPPING && doomed.test(key.getValue()));
+        }
+        if (changed) {
+            Shredder.replace(directory.resolve(LATER), bytes(later));
+        }
+        if (firstWrapping().filter(doomed).isPresent()) {
+            Shredder.replace(file(Use.WRAPPING), CanonicalJson.bytes(DESTROYED));
+        }
+        Shredder.remove(directory.resolve(LATER + Shredder.DRAFT));
     }
 
     /** The recovery keys of all generations, if this is the offline directory. */
@@ -182,17 +236,22 @@ public final class KeyDirectory {
     private List<PublicKey> addLater(List<Use> uses) throws IOException {
         Map<Use, byte[]> fresh = new EnumMap<>(Use.class);
         uses.forEach(use -> fresh.put(use, Ed25519.newSeed()));
-        List<Object> generations = Stream.concat(later().stream(), Stream.of(fresh))
+        Path draft = directory.resolve(LATER + Shredder.DRAFT);
+        Shredder.remove(draft);
+        PrivateFiles.write(
+                draft, bytes(Stream.concat(later().stream(), Stream.of(fresh)).toList()));
+        Files.move(
+                draft, directory.resolve(LATER), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        return uses.stream().map(use -> publicKey(use, fresh.get(use))).toList();
+    }
+
+    private byte[] bytes(List<Map<Use, byte[]>> later) {
+        List<Object> generations = later.stream()
                 .<Object>map(secrets -> secrets.entrySet().stream()
                         .collect(Collectors.toMap(
                                 each -> each.getKey().wire(), each -> tree(each.getKey(), each.getValue()))))
                 .toList();
-        Path draft = directory.resolve(LATER + ".new");
-        Files.deleteIfExists(draft);
-        PrivateFiles.write(draft, CanonicalJson.bytes(Map.of("generations", generations)));
-        Files.move(
-                draft, directory.resolve(LATER), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        return uses.stream().map(use -> publicKey(use, fresh.get(use))).toList();
+        return CanonicalJson.bytes(Map.of("generations", generations));
     }
 
     /** New keys beside old ones would be of no use, and nobody could tell them apart. */

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * All private keys that an organization's service has: those of today, those that an amendment is about to bring, and
- * earlier ones, which open what was encrypted to them. For any thread.
+ * earlier ones, which open what was encrypted to them until they are destroyed. For any thread.
  */
 public final class KeyRing {
     private static final Logger LOG = LoggerFactory.getLogger(KeyRing.class);
@@ -22,16 +22,18 @@ public final class KeyRing {
     }
 
     private final Source source;
+    private final boolean later;
     private volatile List<OrganizationKeys> known;
 
-    KeyRing(Source source) throws IOException {
+    KeyRing(Source source, boolean later) throws IOException {
+        this.later = later;
         this.source = source;
         this.known = source.read();
     }
 
     /** Whether keys were made for an amendment, which the founding document knows nothing of. */
     public boolean hasLaterKeys() {
-        return known.size() > 1;
+        return later;
     }
 
     /** The private halves of a member's working keys, if they are here; they may have come since the start. */

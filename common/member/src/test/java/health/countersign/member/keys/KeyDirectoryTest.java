@@ -10,6 +10,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,52 @@ class KeyDirectoryTest {
                 java.nio.file.StandardCopyOption.REPLACE_EXISTING);
 
         assertThatThrownBy(() -> keys().secret(KeyDirectory.Use.SEAL)).isInstanceOf(MalformedException.class);
+    }
+
+    @Test
+    void destroyedKeysAreOverwrittenAndAllOthersGoOnWorking() throws Exception {
+        Organization.Keys first = keys().generate(offline());
+        Organization.Keys second = keys().renew(offline());
+        Organization.Keys third = keys().renew(offline());
+        Path firstBytes = Files.createLink(directory.resolve("first"), own().resolve("wrapping.key"));
+        Path laterBytes = Files.createLink(directory.resolve("later"), own().resolve(KeyDirectory.LATER));
+        Path leftOver = Files.copy(laterBytes, own().resolve("later.key.new"));
+
+        keys().destroyWrappingKeys(List.of(first.wrapping(), second.wrapping()));
+
+        assertThat(Files.readAllBytes(firstBytes)).containsOnly(0);
+        assertThat(Files.readAllBytes(laterBytes)).containsOnly(0);
+        assertThat(leftOver).doesNotExist();
+        assertThat(own().resolve("wrapping.key")).content().doesNotContain("private");
+        assertThat(own().resolve(KeyDirectory.LATER)).content().containsOnlyOnce("X25519");
+        assertThat(keys().ring().hasLaterKeys()).isTrue();
+        assertThat(keys().ring().of(third)).isPresent();
+        assertThat(keys().read().wrapping().publicKey()).isEqualTo(third.wrapping());
+        Organization.Keys fourth = keys().renew(offline());
+        assertThat(keys().wrappingKeys()).containsExactly(fourth.wrapping(), third.wrapping());
+    }
+
+    @Test
+    void theLastWrappingKeyIsNotDestroyed() throws Exception {
+        Organization.Keys only = keys().generate(offline());
+
+        assertThatThrownBy(() -> keys().destroyWrappingKeys(List.of(only.wrapping())))
+                .isInstanceOf(IllegalArgumentException.class);
+
+        assertThat(keys().ring().of(only)).isPresent();
+        assertThat(keys().ring().hasLaterKeys()).isFalse();
+    }
+
+    @Test
+    void aDestroyedKeyWithoutALaterOneIsTold() throws Exception {
+        Organization.Keys first = keys().generate(offline());
+        keys().renew(offline());
+        keys().destroyWrappingKeys(List.of(first.wrapping()));
+        Files.delete(own().resolve(KeyDirectory.LATER));
+
+        assertThatThrownBy(() -> keys().ring())
+                .isInstanceOf(MalformedException.class)
+                .hasMessageContaining("is destroyed, and later.key has no later one");
     }
 
     private KeyDirectory keys() {

@@ -2,6 +2,7 @@ package health.countersign.lab.command;
 
 import health.countersign.app.command.CardCommand;
 import health.countersign.app.command.ConsortiumCommand;
+import health.countersign.app.command.ErasureCommand;
 import health.countersign.app.command.ExportCommand;
 import health.countersign.app.command.HandoverCommand;
 import health.countersign.app.command.HistoryCommand;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Command;
             CardCommand.class,
             HistoryCommand.class,
             HandoverCommand.class,
+            ErasureCommand.class,
             WatchCommand.class,
             StatusCommand.class,
             VerifyCommand.class,

@@ -3,6 +3,7 @@ package health.countersign.app.command;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Exit;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
@@ -17,6 +18,14 @@ final class ArgumentCheck {
             throw CommandFailure.usage("%s: '%s' is not one of %s"
                     .formatted(option, word, names.stream().collect(Collectors.joining(", "))));
         });
+    }
+
+    static ChangeId change(String text) {
+        try {
+            return new ChangeId(text);
+        } catch (IllegalArgumentException none) {
+            throw new CommandFailure(Exit.USAGE, text + " is not the id of a change", none);
+        }
     }
 
     static CardId card(String text) {

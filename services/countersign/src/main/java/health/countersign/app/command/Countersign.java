@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
             CardCommand.class,
             HistoryCommand.class,
             HandoverCommand.class,
+            ErasureCommand.class,
             WatchCommand.class,
             StatusCommand.class,
             VerifyCommand.class,

@@ -16,13 +16,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code countersign keys}: creates an organization's keys. */
+/** {@code countersign keys}: creates and destroys an organization's keys. */
 @Command(
         name = "keys",
-        description = "Creates the keys of an organization.",
-        footer = "  countersign keys generate --out keys --offline /media/stick/keys",
+        description = "Creates the keys of an organization, and destroys replaced ones.",
+        footer = {"  countersign keys generate --out keys --offline /media/stick/keys", "  countersign keys destroy-replaced --dir data"},
         exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot write files."},
-        subcommands = KeysCommand.Generate.class)
+        subcommands = {KeysCommand.Generate.class, DestroyReplacedCommand.class})
 public final class KeysCommand extends CommandGroup {
     /** {@code countersign keys generate}. */
     @Command(

@@ -283,6 +283,42 @@ class AmendingTest {
                         "CN=clinic ends 1970-01-21T00:00:00Z, in 10 days");
     }
 
+    @Test
+    void onlyKeysThatWereReplacedAreDestroyedAndOnlyWhenNothingNeedsThem() throws IOException {
+        String destroy = "keys destroy-replaced --dir @data --as clinic --url http://127.0.0.1:" + service.port();
+        KeyDirectory directory = new KeyDirectory(root.resolve("data/organizations/clinic/keys"), Ed25519.preferred());
+        first();
+        String fingerprint = as("clinic", "amend --new-keys --out @one.json").fingerprint();
+        run(destroy + " --yes").is(Exit.OK, "no replaced wrapping key");
+        agree("@one.json", fingerprint, "clinic", "insurer", "hospital-a");
+        String waiting = as("clinic", "amend --new-keys --out @two.json").fingerprint();
+        var before = directory.wrappingKeys();
+
+        status("clinic", 2, 2_000);
+        run(destroy + " --yes").is(Exit.NO, "not all lanes are at version 3");
+        status("clinic", 3, 900);
+        run(destroy + " --yes").is(Exit.NO, "made under the old keys are not decided");
+        status("insurer", 3, 2_000);
+        run(destroy + " --yes").is(Exit.USAGE, "is not the service of clinic");
+        status("clinic", 3, 2_000);
+        run(destroy).is(Exit.NO, "cannot read old proposals", "back up the view", "destroy-replaced --yes");
+        assertThat(directory.wrappingKeys()).hasSize(3).isEqualTo(before);
+        run(destroy + " --yes").is(Exit.OK, "destroyed 1 replaced wrapping key", "restart your service");
+
+        assertThat(directory.wrappingKeys()).isEqualTo(before.subList(0, 2));
+        service.instead.clear();
+        agree("@two.json", waiting, "clinic", "insurer", "hospital-a");
+        as("clinic", "amend --new-keys --out @three.json").is(Exit.OK);
+        assertThat(directory.wrappingKeys()).hasSize(3).doesNotContain(before.get(2));
+    }
+
+    /** The clinic has its keys since the time 1,000. */
+    private void status(String organization, int laneVersion, int oldestUndecided) {
+        service.instead.put("/v1/consortium/status", """
+                {"organization": "%s", "lanes": [{"version": 3}, {"version": %d}], "waiting": [{"since": %d}],
+                 "members": [{"id": "clinic", "keysSince": 1000}]}""".formatted(organization, laneVersion, oldestUndecided));
+    }
+
     private void first() {
         String fingerprint = as("clinic", "amend").fingerprint();
         agree("@data/amendment.json", fingerprint, "clinic");

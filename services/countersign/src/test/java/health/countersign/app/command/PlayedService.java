@@ -24,6 +24,9 @@ final class PlayedService implements AutoCloseable {
     /** Answers that replace the true ones, by path; an empty one is 404. */
     final Map<String, String> instead = new ConcurrentHashMap<>();
 
+    /** The body of the last request, by path. */
+    final Map<String, String> heard = new ConcurrentHashMap<>();
+
     private final Vertx vertx = Vertx.vertx();
     private final Ballots ballots;
     private final int port;
@@ -48,6 +51,7 @@ final class PlayedService implements AutoCloseable {
     }
 
     private void serve(HttpServerRequest request, Buffer body) {
+        heard.put(request.path(), body.toString());
         String answer = Optional.ofNullable(instead.get(request.path()))
                 .orElseGet(() -> CanonicalJson.text(answer(request.method() + " " + request.path(), body)));
         request.response().setStatusCode(answer.isEmpty() ? 404 : 200).end(answer);

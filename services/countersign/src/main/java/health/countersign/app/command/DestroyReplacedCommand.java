@@ -1,0 +1,121 @@
+package health.countersign.app.command;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.console.ShellLine;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.MalformedException;
+import health.countersign.domain.PublicKey;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.keys.KeyDirectory;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code countersign keys destroy-replaced}: completes erasures, whose keys Kafka keeps encrypted to old keys. */
+@Command(
+        name = "destroy-replaced",
+        description = {
+            "Destroys the wrapping keys that amendments have replaced.",
+            "They open what Kafka keeps of erased sections. Your service tells which keys hold now; these stay, and so "
+                    + "do keys that wait for an amendment. Without --yes it only says what would be lost."
+        },
+        footer = {"  countersign keys destroy-replaced --dir data", "  countersign keys destroy-replaced --dir data --yes"},
+        exitCodeList = {
+            "0:No replaced wrapping key is left.",
+            "1:Nothing was destroyed: it is too early, or --yes is missing.",
+            "2:Invalid usage, or these are not the keys of a member.",
+            "3:Cannot reach the service, or change the files."
+        })
+final class DestroyReplacedCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private CallerOptions caller;
+
+    @Option(names = "--yes", description = "Destroy them. This cannot be undone.")
+    private boolean yes;
+
+    @Override
+    public Integer call() {
+        Path directory = caller.directory().files().keys(caller.organization());
+        try {
+            return destroy(directory, Console.of(spec));
+        } catch (IOException failed) {
+            throw CommandFailure.unreachable("the keys in %s cannot be read or changed: %s".formatted(directory, failed), failed);
+        } catch (MalformedException unusable) {
+            throw new CommandFailure(Exit.USAGE, unusable.getMessage(), unusable);
+        }
+    }
+
+    private int destroy(Path directory, Console console) throws IOException {
+        OwnService service = new OwnService(caller);
+        Epoch latest = service.history().latest();
+        KeyDirectory keys = new KeyDirectory(directory, Ed25519.preferred());
+        List<PublicKey> replaced = replaced(latest, keys.wrappingKeys(), directory);
+        if (replaced.isEmpty()) {
+            console.line("no replaced wrapping key is in " + directory);
+            return Exit.OK;
+        }
+        requireUnneeded(service.status().json(), latest);
+        String what = "%s in %s".formatted(StatusText.count(replaced.size(), "replaced wrapping key"), directory);
+        console.line("Without the %s, %s cannot read old proposals in Kafka any more.".formatted(what, caller.organization()));
+        console.line("If it loses its view, it gets the keys of sections from other readers. A section whose readers all "
+                + "lose their views is lost: back up the view.");
+        if (!yes) {
+            console.line("nothing is destroyed yet; next:");
+            console.line("  " + caller.in(ShellLine.of("keys", "destroy-replaced", "--yes")));
+            return Exit.NO;
+        }
+        keys.destroyWrappingKeys(replaced);
+        console.line("destroyed " + what);
+        console.line("next: put wrapping.key and later.key in place of all their copies, and restart your service");
+        return Exit.OK;
+    }
+
+    /** Only keys that an earlier version names: nothing is encrypted to others, and an amendment may still bring them. */
+    private List<PublicKey> replaced(Epoch latest, List<PublicKey> here, Path directory) {
+        PublicKey current = wrappingKey(latest)
+                .filter(here::contains)
+                .orElseThrow(() -> CommandFailure.usage(
+                        "%s has not the keys with which %s is a member now".formatted(directory, caller.organization())));
+        return latest.all().stream()
+                .flatMap(epoch -> wrappingKey(epoch).stream())
+                .filter(key -> !key.equals(current) && here.contains(key))
+                .distinct()
+                .toList();
+    }
+
+    private Optional<PublicKey> wrappingKey(Epoch epoch) {
+        return epoch.document().organization(caller.organization()).map(member -> member.keys().wrapping());
+    }
+
+    private void requireUnneeded(JsonObject status, Epoch latest) {
+        String self = caller.organization().value();
+        if (!self.equals(status.getString("organization"))) {
+            throw CommandFailure.usage("%s is not the service of %s".formatted(caller.service(), self));
+        }
+        if (StatusText.objects(status.getJsonArray("lanes")).stream()
+                .anyMatch(lane -> lane.getLong("version") != latest.version())) {
+            throw new CommandFailure(Exit.NO, "not all lanes are at version %d: try again when they are".formatted(latest.version()));
+        }
+        long since = StatusText.objects(status.getJsonArray("members")).stream()
+                .filter(member -> self.equals(member.getString("id")))
+                .mapToLong(member -> member.getLong("keysSince", Long.MAX_VALUE))
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+        if (StatusText.objects(status.getJsonArray("waiting")).stream().anyMatch(each -> each.getLong("since") <= since)) {
+            throw new CommandFailure(Exit.NO, "changes that were made under the old keys are not decided: 'countersign status' shows them");
+        }
+    }
+}
