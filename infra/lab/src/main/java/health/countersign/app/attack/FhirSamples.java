@@ -44,6 +44,33 @@ public final class FhirSamples {
                 .put("valueQuantity", new JsonObject().put("value", value).put("unit", "/min")));
     }
 
+    /** An Observation whose value is a text. */
+    public static byte[] note(String id, String patient, String text) {
+        return bytes(resource("Observation", id)
+                .put("status", "final")
+                .put("code", concept("http://loinc.org", "48767-8"))
+                .put("identifier", new JsonArray().add(JsonObject.of("system", "urn:example:notes", "value", text)))
+                .put("subject", reference("Patient", patient))
+                .put("effectiveDateTime", "2024-05-06T10:15:00Z")
+                .put("valueString", text));
+    }
+
+    /** A Consent that lets a member read the card while its status is {@code active}. */
+    public static byte[] consent(String id, String patient, String reader, String status) {
+        String codes = "http://terminology.hl7.org/CodeSystem/";
+        JsonObject member = JsonObject.of("system", "https://countersign.health/organizations", "value", reader);
+        JsonObject actor = new JsonObject()
+                .put("role", concept(codes + "v3-ParticipationType", "IRCP"))
+                .put("reference", JsonObject.of("identifier", member));
+        return bytes(resource("Consent", id)
+                .put("status", status)
+                .put("scope", concept(codes + "consentscope", "patient-privacy"))
+                .put("category", concepts("http://loinc.org", "59284-0"))
+                .put("patient", reference("Patient", patient))
+                .put("policyRule", concept(codes + "v3-ActCode", "OPTIN"))
+                .put("provision", JsonObject.of("type", "permit", "actor", JsonArray.of(actor))));
+    }
+
     public static byte[] claim(String id, String patient, String encounter) {
         JsonObject item = new JsonObject()
                 .put("sequence", 1)

@@ -39,17 +39,27 @@ public final class Scan {
     /** @param canaries texts of {@value #KEY} bytes or more */
     public Scan(Collection<String> canaries) {
         for (String canary : canaries) {
-            byte[] raw = canary.getBytes(StandardCharsets.UTF_8);
-            add(canary, raw);
             add(canary, canary.getBytes(StandardCharsets.UTF_16LE));
             add(canary, canary.getBytes(StandardCharsets.UTF_16BE));
-            add(canary, HexFormat.of().formatHex(raw).getBytes(StandardCharsets.US_ASCII));
-            add(canary, HexFormat.of().withUpperCase().formatHex(raw).getBytes(StandardCharsets.US_ASCII));
-            base64(raw).forEach(once -> {
-                add(canary, once);
-                base64(once).forEach(twice -> add(canary, twice));
-            });
+            addEncoded(canary, canary.getBytes(StandardCharsets.UTF_8));
         }
+    }
+
+    /** Looks for bytes that are no text, such as keys; it names them in hexadecimal. */
+    public static Scan ofBytes(Collection<byte[]> secrets) {
+        Scan scan = new Scan(Set.of());
+        secrets.forEach(secret -> scan.addEncoded(HexFormat.of().formatHex(secret), secret));
+        return scan;
+    }
+
+    private void addEncoded(String canary, byte[] raw) {
+        add(canary, raw);
+        add(canary, HexFormat.of().formatHex(raw).getBytes(StandardCharsets.US_ASCII));
+        add(canary, HexFormat.of().withUpperCase().formatHex(raw).getBytes(StandardCharsets.US_ASCII));
+        base64(raw).forEach(once -> {
+            add(canary, once);
+            base64(once).forEach(twice -> add(canary, twice));
+        });
     }
 
     private void add(String canary, byte[] bytes) {

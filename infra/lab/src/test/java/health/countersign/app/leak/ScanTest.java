@@ -21,6 +21,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScanTest {
     private final Scan scan = new Scan(List.of("Kanarie00001qzj", "Kanarie00002qzj"));
 
+    @Test
+    void aKeyIsFoundAsItIsAndEncoded() {
+        byte[] key = {-1, 0, -128, 7, -61, 40, -2, 9, 100, -99, 0, 1};
+        Scan keys = Scan.ofBytes(List.of(key));
+
+        assertThat(keys.find(key)).contains("ff008007c328fe09649d0001");
+        assertThat(keys.find(Base64.getUrlEncoder().encode(key))).isPresent();
+        assertThat(keys.find(new byte[64])).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "ab", "abc", "abcd"})
     void aTextIsFoundWhereverItStandsAndHoweverItIsWritten(String before) throws Exception {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.FhirSamples;
+import health.countersign.app.client.ChangeBody;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.Scopes;
@@ -16,9 +17,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -61,32 +62,43 @@ record Office(String id, Path directory, int port) {
 
     /** Submits one entry, to a card or as the first of a new one. */
     Told submit(String path, byte[] resource) {
-        String body = "{\"reason\": \"seen\", \"entries\": [{\"resource\": %s}]}"
-                .formatted(new String(resource, StandardCharsets.UTF_8));
-        return send(
-                request(path).header("content-type", "application/json").POST(BodyPublishers.ofString(body)), token());
+        return submit(path, ChangeBody.of("seen").entry(resource));
     }
 
-    /** A new card, once it is committed. */
-    Card open() {
+    private Told submit(String path, ChangeBody change) {
+        return send(
+                request(path).header("content-type", "application/json").POST(BodyPublishers.ofString(change.json().toString())),
+                token());
+    }
+
+    /** A new card of these parties, or else of all members, once it is committed. */
+    Card open(String... parties) {
         String patient = UUID.randomUUID().toString();
-        JsonObject accepted = committed(insist("/v1/cards", FhirSamples.patient(patient)));
-        return new Card(accepted.getString("card"), patient);
+        ChangeBody opening = ChangeBody.of("seen").entry(FhirSamples.patient(patient));
+        if (parties.length > 0) {
+            opening.with("parties", new JsonArray(List.of(parties)));
+        }
+        return new Card(committed(insist("/v1/cards", opening)).getString("card"), patient);
     }
 
     /** Adds an Observation, and gives its id once it is committed. */
     String observe(Card card) {
         String entry = UUID.randomUUID().toString();
-        committed(insist(card.path() + "/changes", FhirSamples.observation(entry, card.patient(), 70)));
+        change(card, ChangeBody.of("seen").entry(FhirSamples.observation(entry, card.patient(), 70)));
         return entry;
     }
 
+    /** Returns when the change is committed. */
+    void change(Card card, ChangeBody change) {
+        committed(insist(card.path() + "/changes", change));
+    }
+
     /** As a client does that is told to try again later. */
-    private Told insist(String path, byte[] resource) {
+    private Told insist(String path, ChangeBody change) {
         return await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofSeconds(1))
                 .atMost(Valley.PATIENCE)
-                .until(() -> submit(path, resource), told -> told.status() != 503);
+                .until(() -> submit(path, change), told -> told.status() != 503);
     }
 
     private JsonObject committed(Told accepted) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A consortium's first ten years, by the commands of docs/amendments.md. Every program is a process of its own, and two
+ * A consortium's first ten years, by the commands of docs/amendments.md and docs/erasure.md. Every program is a process of its own, and two
  * organizations submit changes all the time.
  */
 @Tag("campaign")
@@ -47,6 +47,7 @@ class TenYearsIT {
     private String untold;
 
     private Parcel stolen;
+    private Patient patient;
 
     @Test
     void nothingIsLostAndAnAuditorVerifiesItAll() throws Exception {
@@ -76,6 +77,7 @@ class TenYearsIT {
                 atLab.requireNothingLost(ward);
             }
             nobodyHasWhatIsNotTheirs();
+            patient.nothingOfThemCanBeFound();
             anAuditorVerifies();
         }
     }
@@ -89,10 +91,15 @@ class TenYearsIT {
         valley.join("hospice", "lab");
         valley.join("practice", "clinic", "hospice");
         cardsAreHandedOver(told);
+        patient = new Patient(valley);
+        patient.consentsForAWhile();
         keysAreStolen();
+        patient.isNoLongerReadByThePractice();
+        patient.hasHerEntriesErased();
         valley.amend("hospice", "--new-keys", "ward", "lab");
         valley.amend("practice", "--new-keys", "ward", "clinic");
         allKeysAreLost();
+        patient.holdersDestroyTheirOldKeys();
         termsChange();
         aSealKeyThatIsNeededIsLost();
         servicesKnowEachOtherByTheirNewKeys();
@@ -215,10 +222,11 @@ class TenYearsIT {
     private void anAuditorVerifies() throws IOException, InterruptedException {
         Path document = Files.copy(valley.path("clinic/consortium.json"), valley.path("audited.json"));
         valley.succeed("verify --consortium @audited.json --ledger " + grounds.ledger());
-        valley.succeed("export --dir @ward --out @pack.zip --card %s --card %s --card %s --ledger %s %s"
-                .formatted(old.id(), withHistory.id(), withoutHistory.id(), grounds.ledger(), grounds.proofs()));
+        valley.succeed("export --dir @lab --out @pack.zip --card %s --card %s --card %s --card %s --ledger %s %s"
+                .formatted(old.id(), withHistory.id(), withoutHistory.id(), patient.card().id(), grounds.ledger(), grounds.proofs()));
         IndependentVerifier.Answer theirs = IndependentVerifier.launch(valley.path("pack.zip"), document);
         assertThat(theirs.lines()).endsWith("verified");
+        patient.isToldAsErasedIn(theirs.lines());
         assertThat(valley.succeed("verify --pack @pack.zip --consortium @audited.json")
                         .text()
                         .lines())

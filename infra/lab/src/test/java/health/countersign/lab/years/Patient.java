@@ -1,0 +1,167 @@
+package health.countersign.lab.years;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import health.countersign.app.attack.FhirSamples;
+import health.countersign.app.client.ChangeBody;
+import health.countersign.app.leak.Scan;
+import health.countersign.domain.Wrap;
+import health.countersign.lab.years.Office.Card;
+import health.countersign.lab.years.Valley.Said;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * A patient of the hospice and the lab, who lets the practice read her card for a while, and then has its medical
+ * section erased. The ward is kept out of it: a thief has its first keys.
+ */
+final class Patient {
+    private static final Pattern PROPOSED = Pattern.compile("proposed the erasure (\\w+)");
+    private static final List<String> HOLDERS = List.of("hospice", "lab", "practice");
+
+    /** In small letters, as an index for searches would have them. */
+    private static final String BEFORE = "kanariebeforeqzj";
+
+    private static final String DURING = "kanarieduringqzj";
+    private static final String AFTER = "kanarieafterqzj";
+    private static final String REASON = "kanariereasonqzj";
+
+    private final Valley valley;
+    private final Office hospice;
+    private final Office practice;
+    private final Card card;
+    private final Remains remains;
+    private final Scan texts = new Scan(List.of(BEFORE, DURING, AFTER, REASON));
+    private Scan keys;
+    private String erasure;
+
+    Patient(Valley valley) {
+        this.valley = valley;
+        this.hospice = valley.office("hospice");
+        this.practice = valley.office("practice");
+        this.card = hospice.open("hospice", "lab");
+        this.remains = new Remains(valley, "hospice", card);
+    }
+
+    Card card() {
+        return card;
+    }
+
+    void consentsForAWhile() {
+        String consent = UUID.randomUUID().toString();
+        note(BEFORE);
+        assertThat(practice.get(card.path()).status()).isEqualTo(404);
+        hospice.change(card, consent(consent, "active"));
+        practice.awaitEntries(card, card.patient(), BEFORE);
+        note(DURING);
+        practice.awaitEntries(card, DURING, "reader-only");
+        assertThat(practice.get(card.path() + "/history").body()).contains(BEFORE, DURING);
+
+        JsonObject now = hospice.get(card.path()).json();
+        JsonObject given = now.getJsonObject("sections").getJsonObject("consent").getJsonArray("entries").getJsonObject(0);
+        assertThat(given.getString("effect")).isEqualTo("enforced");
+        assertThat(now.getJsonArray("readers")).containsExactly("practice");
+        hospice.change(card, consent(consent, "inactive").with("bases", JsonObject.of("Consent/" + consent, given.getString("version"))));
+        note(AFTER);
+    }
+
+    private ChangeBody consent(String id, String status) {
+        return ChangeBody.of("her wish").entry(FhirSamples.consent(id, card.patient(), "practice", status));
+    }
+
+    private void note(String text) {
+        hospice.change(card, ChangeBody.of(REASON).entry(FhirSamples.note(UUID.randomUUID().toString(), card.patient(), text)));
+    }
+
+    /** After an amendment that followed her last entry: who has applied that has applied all that came before it. */
+    void isNoLongerReadByThePractice() throws IOException {
+        valley.awaitVersion("practice");
+        assertThat(practice.get(card.path()).body()).contains(BEFORE, DURING, "no-longer-reader").doesNotContain(AFTER);
+        assertThat(remains.files("hospice", new Scan(List.of(AFTER)))).isNotEmpty();
+        assertThat(remains.files("practice", new Scan(List.of(AFTER)))).isEmpty();
+    }
+
+    void hasHerEntriesErased() throws IOException, SQLException {
+        everySearchFindsSomething();
+        String refused = propose();
+        answer("lab", "refuse --keep-until 2999-12-31", refused);
+        Said end = valley.run("erasure status %s --dir @hospice --wait 180".formatted(refused));
+        assertThat(end.text()).contains("rejected").containsPattern("lab +refused: must keep it until 2999-12-31");
+        hospice.awaitEntries(card, BEFORE, DURING, AFTER);
+
+        erasure = propose();
+        answer("lab", "approve", erasure);
+        answer("practice", "approve", erasure);
+        String status = valley.succeed("erasure status %s --dir @hospice --wait 180".formatted(erasure)).text();
+        for (String holder : HOLDERS) {
+            assertThat(status).containsPattern(holder + " .*receipt verified");
+            assertThat(valley.office(holder).get(card.path()).body()).contains(card.patient(), "\"erased\"");
+            assertThat(remains.files(holder, texts, keys)).as("what is left at %s after its receipt", holder).isEmpty();
+        }
+    }
+
+    private void everySearchFindsSomething() throws IOException, SQLException {
+        List<byte[]> known = remains.keys();
+        assertThat(known).as("an index key, and section keys with and without the practice").hasSizeGreaterThan(2);
+        keys = Scan.ofBytes(known);
+        for (String holder : HOLDERS) {
+            assertThat(remains.files(holder, texts)).as("texts at " + holder).isNotEmpty();
+            assertThat(remains.files(holder, keys)).as("keys at " + holder).isNotEmpty();
+        }
+        List<Wrap> wraps = remains.wraps();
+        assertThat(wraps).extracting(wrap -> wrap.reader().value()).hasSameElementsAs(HOLDERS);
+        assertThat(remains.opened(wraps)).isEqualTo(wraps);
+    }
+
+    private String propose() {
+        Said said = valley.succeed("erasure propose %s --section medical --dir @hospice".formatted(card.id()));
+        return PROPOSED.matcher(said.text()).results().findFirst().orElseThrow().group(1);
+    }
+
+    private void answer(String holder, String command, String change) {
+        await(holder + " is asked").pollDelay(Duration.ZERO).atMost(Valley.PATIENCE)
+                .until(() -> valley.office(holder).get("/v1/erasures").body().contains(change));
+        assertThat(valley.succeed("erasure list --dir @" + holder).text()).contains(change);
+        valley.succeed("erasure %s %s --dir @%s".formatted(command, change, holder));
+    }
+
+    /** When all have new keys. The lab has lost its old ones; the hospice shows that a service starts without them. */
+    void holdersDestroyTheirOldKeys() {
+        for (String holder : HOLDERS) {
+            valley.awaitVersion(holder);
+            await().pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1)).atMost(Valley.PATIENCE)
+                    .untilAsserted(() -> valley.succeed("keys destroy-replaced --yes --dir @" + holder));
+        }
+        valley.service("hospice").process().kill();
+        valley.service("hospice").restart();
+        valley.service("hospice").awaitReady();
+    }
+
+    /** Then the section is written again. */
+    void nothingOfThemCanBeFound() throws IOException {
+        assertThat(remains.files("", texts, keys)).isEmpty();
+        List<Wrap> wraps = remains.wraps();
+        assertThat(wraps).isNotEmpty();
+        assertThat(remains.opened(wraps)).isEmpty();
+        valley.office("lab").awaitEntries(card, hospice.observe(card));
+    }
+
+    /** What a verifier says of a pack with her card. */
+    void isToldAsErasedIn(List<String> verdict) {
+        assertThat(verdict)
+                .filteredOn(line -> line.endsWith("; without content; erased by " + erasure))
+                .hasSize(3)
+                .allMatch(line -> line.contains(": medical by hospice"));
+        assertThat(verdict)
+                .filteredOn(line -> line.endsWith("; erases the section"))
+                .singleElement()
+                .asString()
+                .startsWith("evidence on change " + erasure);
+    }
+}
