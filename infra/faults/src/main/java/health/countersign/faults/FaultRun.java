@@ -13,6 +13,7 @@ import health.countersign.faults.load.Driver;
 import health.countersign.faults.load.Replicas;
 import health.countersign.faults.load.Submission;
 import health.countersign.faults.load.Subscriber;
+import health.countersign.faults.load.Wishes;
 import health.countersign.faults.plan.FaultPlan;
 import health.countersign.faults.plan.Loss;
 import health.countersign.faults.plan.PlannedFault;
@@ -62,7 +63,9 @@ final class FaultRun {
         try (Replicas replicas = new Replicas(world)) {
             List<Subscriber> subscribers = subscribe(replicas);
             EvidenceCollector collector = new EvidenceCollector(world, new EvidenceFolder(evidence));
-            List<Submission> submissions = new ArrayList<>(drive(replicas));
+            Wishes wishes = new Wishes(world.vertx(), replicas, Cast.of(world.folder().consortium().document()).medical(), tell);
+            List<Submission> submissions = new ArrayList<>(drive(replicas, wishes));
+            wishes.awaitReceipts();
             boolean rest = comesToRest(replicas, submissions, subscribers);
             Deque<Loss> losses = new ArrayDeque<>(plan.losses());
             while (rest && !losses.isEmpty()) {
@@ -74,6 +77,8 @@ final class FaultRun {
                 rest = comesToRest(replicas, submissions, subscribers);
             }
             subscribers.forEach(Subscriber::close);
+            wishes.awaitReceipts();
+            collector.sights(replicas, wishes.written());
             write(collector, replicas, submissions, subscribers);
             List<Violation> violations = new ArrayList<>(Judge.judge(evidence));
             violations.addAll(SignatureJudge.judge(evidence));
@@ -100,14 +105,16 @@ final class FaultRun {
         return subscribers;
     }
 
-    private List<Submission> drive(Replicas replicas) {
+    private List<Submission> drive(Replicas replicas, Wishes wishes) {
         Deque<PlannedFault> coming = new ArrayDeque<>(plan.faults());
         Cast cast = Cast.of(world.folder().consortium().document());
         List<Submission> submissions;
         OrganizationId renewed =
                 cast.medical().get(Math.floorMod(plan.seed(), cast.medical().size()));
         try (Injector injector = new Injector(world, plan.seed(), tell);
+                wishes;
                 Amender amender = new Amender(world, replicas, renewed, plan.seed(), tell)) {
+            wishes.begin();
             Driver driver = new Driver(world.vertx(), replicas, cast.medical(), plan.seed(), sent -> {
                 Future<Void> begun = Future.succeededFuture();
                 while (!coming.isEmpty() && coming.peek().at() <= sent) {

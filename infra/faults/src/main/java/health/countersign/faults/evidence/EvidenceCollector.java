@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import health.countersign.app.CountersignMain;
 import health.countersign.app.client.Api;
 import health.countersign.app.client.Reply;
@@ -11,6 +12,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.faults.load.Replicas;
 import health.countersign.faults.load.Submission;
 import health.countersign.faults.load.Subscriber;
+import health.countersign.faults.load.Written;
 import health.countersign.faults.world.World;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -170,7 +172,8 @@ public final class EvidenceCollector {
             List<ObjectNode> lines = new ArrayList<>();
             for (Subscriber.Note note : subscribers.get(n).notes()) {
                 lines.add(NODES.objectNode()
-                        .put("what", note.what())
+                        .put("organization", subscribers.get(n).organization().value())
+.put("what", note.what())
                         .put("change", note.change())
                         .put("card", note.card()));
             }
@@ -203,6 +206,31 @@ public final class EvidenceCollector {
                         .map(card -> copy.get("/v1/cards/%s/history".formatted(card)))
                         .toList())
                 .map(all -> all.list());
+    }
+
+    /** These texts, and their cards as every copy of every service shows them, party or not. */
+    public void sights(Replicas replicas, List<Written> written) throws IOException {
+        EvidenceFolder.write(folder.written(), written.stream().<ObjectNode>map(JSON::valueToTree).toList());
+        List<ObjectNode> lines = new ArrayList<>();
+        for (String card : written.stream().map(Written::card).distinct().toList()) {
+            for (OrganizationId organization : replicas.organizations()) {
+                lines.addAll(sights(organization, replicas.of(organization), card));
+            }
+        }
+        EvidenceFolder.write(folder.sights(), lines);
+    }
+
+    private static List<ObjectNode> sights(OrganizationId organization, List<Api> copies, String card) throws IOException {
+        List<ObjectNode> lines = new ArrayList<>();
+        for (Api copy : copies) {
+            String path = "/v1/cards/" + card;
+            ObjectNode line = history(card, copy.get(path + "/history").await());
+            line.put("organization", organization.value());
+            line.putRawValue("now", new RawValue(copy.get(path).await().json().encode()));
+            line.putRawValue("proposals", new RawValue(copy.get(path + "/proposals").await().json().encode()));
+            lines.add(line);
+        }
+        return lines;
     }
 
     private static ObjectNode history(String card, Reply reply) throws IOException {

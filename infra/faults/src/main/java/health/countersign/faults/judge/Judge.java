@@ -21,6 +21,7 @@ public final class Judge {
     /** Committed changes and where they stand among all of their card, by the ledger. */
     private final Map<String, String> committed = new HashMap<>();
 
+    private final List<Lane.Change> changes = new ArrayList<>();
     private final Map<String, List<String>> cards = new HashMap<>();
     private final Map<String, Set<String>> outcomes = new HashMap<>();
     private final Map<String, String> acknowledged = new HashMap<>();
@@ -47,6 +48,7 @@ public final class Judge {
         for (Path stream : JsonLines.in(folder.resolve("streams"))) {
             judge.stream(stream);
         }
+        judge.violations.addAll(WishJudge.judge(folder, judge.changes));
         return List.copyOf(judge.violations);
     }
 
@@ -60,6 +62,7 @@ public final class Judge {
         for (int number = 0; number < files.size(); number++) {
             Lane lane = Lane.of(number, JsonLines.read(files.get(number)));
             violations.addAll(lane.violations());
+            changes.addAll(lane.changes());
             for (Lane.Change change : lane.changes()) {
                 if (committed.put(change.id(), change.card()) != null) {
                     violated("I3", "%s is committed twice".formatted(change.id()));
@@ -193,7 +196,7 @@ public final class Judge {
         if (!gap) {
             missing(file, ended);
         }
-        told.forEach((card, changes) -> order(file, card, List.copyOf(changes)));
+        told.forEach((card, ids) -> order(file, card, List.copyOf(ids)));
     }
 
     private void missing(Path file, Set<String> ended) {

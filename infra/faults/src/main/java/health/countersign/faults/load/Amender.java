@@ -1,7 +1,5 @@
 package health.countersign.faults.load;
 
-import health.countersign.app.client.Api;
-import health.countersign.app.client.Reply;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.CanonicalJson;
@@ -30,7 +28,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -38,12 +35,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -51,8 +45,6 @@ import java.util.stream.Stream;
  * changes, and a laboratory joins whose service never runs; cards are handed to it; it is expelled.
  */
 public final class Amender implements AutoCloseable {
-    private static final long PATIENCE_NANOS = Duration.ofMinutes(6).toNanos();
-    private static final long AGAIN_MILLIS = 500;
     private static final int HANDED_OVER = 3;
     private static final Ed25519 ED25519 = Ed25519.preferred();
 
@@ -67,6 +59,7 @@ public final class Amender implements AutoCloseable {
     private final World world;
     private final ConsortiumFiles files;
     private final Replicas replicas;
+    private final Asker asker;
     private final OrganizationId author;
     private final OrganizationId laboratory;
     private final Consumer<String> tell;
@@ -82,6 +75,7 @@ public final class Amender implements AutoCloseable {
         this.world = world;
         this.files = world.files();
         this.replicas = replicas;
+        this.asker = new Asker(world.vertx(), replicas, author);
         this.author = author;
         this.laboratory = new OrganizationId("laboratory-" + seed);
         this.tell = tell;
@@ -110,7 +104,7 @@ public final class Amender implements AutoCloseable {
 
     private void changeNothing() throws IOException {
         epoch = Epoch.first(world.folder().consortium());
-        for (Amendment earlier : until("the amendments so far", this::entered)) {
+        for (Amendment earlier : asker.until("the amendments so far", this::entered)) {
             epoch = epoch.next(earlier);
         }
         amend("changes nothing", members(), epoch.document().sections());
@@ -146,23 +140,19 @@ public final class Amender implements AutoCloseable {
                         epoch.members().stream().map(OrganizationId::value).toList())
                 .put("history", true)
                 .toBuffer();
-        Reply cards = until("cards", () -> ask(api -> api.get("/v1/cards?limit=" + HANDED_OVER)));
-        List<String> reports = new ArrayList<>();
-        for (Object card : cards.json().getJsonArray("cards")) {
-            Optional<String> key = Optional.of(UUID.randomUUID().toString());
-            String path = "/v1/cards/%s/parties".formatted(card);
-            reports.add(until("a handover", () -> ask(api -> api.post(path, body, key)))
-                    .json()
-                    .getString("proposal"));
-        }
-        List<String> ends = reports.stream()
-                .map(report -> until(
-                        "the end of a handover",
-                        () -> ask(api -> api.get(report))
-                                .filter(reply -> reply.json().getBoolean("final"))))
-                .map(reply -> reply.json().getString("state"))
+        List<String> changes = asker.until("cards", () -> asker.get("/v1/cards?limit=100")).getJsonArray("cards").stream()
+                .filter(this::isOfAllFounders)
+                .limit(HANDED_OVER)
+                .map(card -> asker.post("/v1/cards/%s/parties".formatted(card), body).getString("change"))
                 .toList();
+        List<String> ends = changes.stream().map(change -> asker.end(change).getString("state")).toList();
         tell.accept("cards are handed to %s: %s".formatted(laboratory, ends));
+    }
+
+    /** Cards of few parties stay so: {@link Wishes} needs that. */
+    private boolean isOfAllFounders(Object card) {
+        JsonObject told = asker.until("a card", () -> asker.get("/v1/cards/%s/proposals".formatted(card)));
+        return told.getJsonArray("parties").size() >= replicas.organizations().size();
     }
 
     private void expel() throws IOException {
@@ -188,14 +178,15 @@ public final class Amender implements AutoCloseable {
                 List.copyOf(members.values()),
                 sections,
                 Agreement.majority(members.keySet()),
-                before.ledger());
+                before.ledger(),
+                before.partners());
         Amendment amendment = signed(new Amendment(next, epoch.chain(), Form.known(), List.of(), List.of()));
         Buffer body = Buffer.buffer(CanonicalJson.bytes(amendment.tree()));
-        until(
+        asker.until(
                 "version " + amendment.version(),
                 () -> entered()
                         .filter(all -> all.size() >= epoch.version())
-                        .or(() -> ask(api -> api.post("/v1/consortium/amendments", body, Optional.empty()))
+                        .or(() -> asker.ask(api -> api.post("/v1/consortium/amendments", body, Optional.empty()))
                                 .flatMap(posted -> Optional.empty())));
         epoch = epoch.next(amendment);
         tell.accept("version %d %s".formatted(epoch.version(), what));
@@ -219,30 +210,9 @@ public final class Amender implements AutoCloseable {
     }
 
     private Optional<List<Amendment>> entered() {
-        return ask(api -> api.get("/v1/consortium/amendments"))
+        return asker.ask(api -> api.get("/v1/consortium/amendments"))
                 .map(reply -> Fields.of(StrictJson.read(reply.body().getBytes(), JsonLimits.BODY))
                         .list("amendments", Amendment::of));
-    }
-
-    /** The good answer of the first copy of the author's service that gives one. */
-    private Optional<Reply> ask(Function<Api, Future<Reply>> request) {
-        return replicas.of(author).stream()
-                .flatMap(copy -> request.apply(copy).map(Optional::of).otherwise(Optional.empty()).await().stream())
-                .filter(Reply::isDone)
-                .findFirst();
-    }
-
-    private <T> T until(String what, Supplier<Optional<T>> attempt) {
-        long since = System.nanoTime();
-        Optional<T> result = attempt.get();
-        while (result.isEmpty()) {
-            if (System.nanoTime() - since > PATIENCE_NANOS) {
-                throw new IllegalStateException("waited in vain for " + what);
-            }
-            world.vertx().timer(AGAIN_MILLIS).await();
-            result = attempt.get();
-        }
-        return result.get();
     }
 
     /** Waits until all steps are taken; fails if one could not be. */

@@ -67,7 +67,7 @@ final class Patient {
         JsonObject given = now.getJsonObject("sections").getJsonObject("consent").getJsonArray("entries").getJsonObject(0);
         assertThat(given.getString("effect")).isEqualTo("enforced");
         assertThat(now.getJsonArray("readers")).containsExactly("practice");
-        hospice.change(card, consent(consent, "inactive").with("bases", JsonObject.of("Consent/" + consent, given.getString("version"))));
+        hospice.change(card, consent(consent, "inactive"));
         note(AFTER);
     }
 

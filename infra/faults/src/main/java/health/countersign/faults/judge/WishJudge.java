@@ -1,0 +1,123 @@
+package health.countersign.faults.judge;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.faults.judge.Lane.Change;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** I12 to I15: who is no party, what is erased, and changes that stand only together. */
+final class WishJudge {
+    private final Map<String, Change> changes = new HashMap<>();
+    private final Map<String, List<Change>> cards = new HashMap<>();
+    private final List<Violation> violations = new ArrayList<>();
+
+    private WishJudge(List<Change> ledger) {
+        for (Change change : ledger) {
+            changes.put(change.id(), change);
+            cards.computeIfAbsent(change.card(), card -> new ArrayList<>()).add(change);
+        }
+    }
+
+    /** @param ledger all committed changes, each lane in its order */
+    static List<Violation> judge(Path folder, List<Change> ledger) throws IOException {
+        WishJudge judge = new WishJudge(ledger);
+        ledger.forEach(judge::group);
+        for (Path stream : JsonLines.in(folder.resolve("streams"))) {
+            JsonLines.read(stream).stream().distinct().forEach(judge::heard);
+        }
+        if (Files.exists(folder.resolve("written.jsonl"))) {
+            List<JsonNode> written = JsonLines.read(folder.resolve("written.jsonl"));
+            written.forEach(judge::committed);
+            JsonLines.read(folder.resolve("sights.jsonl")).forEach(sight -> judge.sight(sight, written));
+        }
+        return judge.violations.stream().distinct().toList();
+    }
+
+    private void violated(String invariant, String what) {
+        violations.add(new Violation(invariant, what));
+    }
+
+    /** I15: all changes of a group are in one transaction, in its order. */
+    private void group(Change change) {
+        JsonNode group = change.header().path("group");
+        List<JsonNode> beside = cards.get(change.card()).stream()
+                .filter(other -> other.transaction().equals(change.transaction()) && other.header().path("group").equals(group))
+                .map(other -> other.header().path("commitment"))
+                .toList();
+        if (group.isArray() && !beside.equals(group.valueStream().toList())) {
+            violated("I15", "%s is committed without the others of its group".formatted(change.id()));
+        }
+    }
+
+    /** I12: events. */
+    private void heard(JsonNode note) {
+        Change change = changes.get(note.path("change").asText());
+        String organization = note.path("organization").asText();
+        if (change != null && !change.concerns(organization)) {
+            violated("I12", "%s heard of %s, which does not name it".formatted(organization, change.id()));
+        }
+    }
+
+    private void committed(JsonNode written) {
+        String change = written.path("change").asText();
+        if (!changes.containsKey(change)) {
+            violated("I5", "%s was told as committed and is not on the ledger".formatted(change));
+        }
+    }
+
+    private void sight(JsonNode sight, List<JsonNode> written) {
+        String organization = sight.path("organization").asText();
+        List<Change> card = cards.getOrDefault(sight.path("card").asText(), List.of());
+        String shown = sight.toString();
+        for (JsonNode text : written) {
+            int place = card.indexOf(changes.get(text.path("change").asText()));
+            if (place >= 0) {
+                text(organization, card.subList(place, card.size()), shown.contains(text.path("text").asText()));
+            }
+        }
+        List<JsonNode> told = sight.at("/history/changes").valueStream().toList();
+        boolean party = card.stream().allMatch(change -> change.hasParty(organization));
+        if (party && !told.stream().map(each -> each.path("change").asText()).toList().equals(card.stream().map(Change::id).toList())) {
+            violated("I4", "%s tells the history of card %s in another way than the ledger".formatted(organization, sight.path("card").asText()));
+        }
+        card.stream()
+                .filter(change -> change.header().has("erasure") && change.signers().contains(organization))
+                .forEach(erasure -> receipts(organization, erasure, told));
+    }
+
+    /**
+     * I12, I13: entries.
+     *
+     * @param since the change that brought a text, and all of its card after it
+     */
+    private void text(String organization, List<Change> since, boolean shown) {
+        Change change = since.get(0);
+        boolean erased = since.stream().anyMatch(later -> later.erases(change));
+        if (shown && since.stream().noneMatch(later -> later.isFor(organization))) {
+            violated("I12", "%s shows %s, which no consent has opened to it".formatted(organization, change.id()));
+        }
+        if (shown && erased) {
+            violated("I13", "%s shows %s, which is erased".formatted(organization, change.id()));
+        }
+        if (!shown && !erased && change.header().path("author").asText().equals(organization)) {
+            violated("I4", "%s does not show its own %s".formatted(organization, change.id()));
+        }
+    }
+
+    /** I14: each holder has the receipts of all. */
+    private void receipts(String organization, Change erasure, List<JsonNode> history) {
+        List<String> missing = new ArrayList<>(erasure.signers());
+        history.stream()
+                .filter(report -> report.path("change").asText().equals(erasure.id()))
+                .flatMap(report -> report.at("/erasure/receipts").valueStream())
+                .forEach(receipt -> missing.remove(receipt.path("organization").asText()));
+        if (!missing.isEmpty()) {
+            violated("I14", "%s has no receipt of %s for %s".formatted(organization, missing, erasure.id()));
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package health.countersign.faults.load;
+
+import health.countersign.app.client.Api;
+import health.countersign.app.client.Reply;
+import health.countersign.domain.OrganizationId;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Asks the services of an organization again and again, since any of them may be away. Blocks. */
+record Asker(Vertx vertx, Replicas replicas, OrganizationId organization) {
+    private static final Duration PATIENCE = Duration.ofMinutes(6);
+    private static final long AGAIN_MILLIS = 500;
+
+    /** The good answer of the first copy of the service that gives one. */
+    Optional<Reply> ask(Function<Api, Future<Reply>> request) {
+        for (Api copy : replicas.of(organization)) {
+            Optional<Reply> reply = request.apply(copy).map(Optional::of).otherwise(Optional.empty()).await().filter(Reply::isDone);
+            if (reply.isPresent()) {
+                return reply;
+            }
+        }
+        return Optional.empty();
+    }
+
+    Optional<JsonObject> get(String path) {
+        return ask(api -> api.get(path)).map(Reply::json);
+    }
+
+    /** Sends it until it is taken, each time with the same key. */
+    JsonObject post(String path, Buffer body) {
+        Optional<String> key = Optional.of(UUID.randomUUID().toString());
+        return until("a service to take " + path, () -> ask(api -> api.post(path, body, key))).json();
+    }
+
+    /** The last report of a change, or of the one that took its place. */
+    JsonObject end(String change) {
+        JsonObject report = until("the end of " + change, () -> get("/v1/proposals/" + change).filter(now -> now.getBoolean("final")));
+        return report.containsKey("replacedBy") ? end(report.getString("replacedBy")) : report;
+    }
+
+    /** Fails if it does not come. */
+    <T> T until(String what, Supplier<Optional<T>> attempt) {
+        return within(PATIENCE, attempt).orElseThrow(() -> new IllegalStateException("waited in vain for %s at %s".formatted(what, organization)));
+    }
+
+    /** Nothing if it does not come. */
+    <T> Optional<T> within(Duration patience, Supplier<Optional<T>> attempt) {
+        long since = System.nanoTime();
+        Optional<T> result = attempt.get();
+        while (result.isEmpty() && System.nanoTime() - since < patience.toNanos()) {
+            vertx.timer(AGAIN_MILLIS).await();
+            result = attempt.get();
+        }
+        return result;
+    }
+}

@@ -1,0 +1,220 @@
+package health.countersign.faults.load;
+
+import health.countersign.app.attack.FhirSamples;
+import health.countersign.app.client.ChangeBody;
+import health.countersign.domain.OrganizationId;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What patients want while changes are sent and faults happen, each beside the others. One gives a consent and ends it;
+ * one gives a consent and has her entries erased; the records of one come as a FHIR transaction. The first two have
+ * cards of two parties. What an amendment or a fault overtakes is sent again.
+ */
+public final class Wishes implements AutoCloseable {
+    private static final Duration RECEIPTS = Duration.ofMinutes(2);
+
+    private final Asker reader;
+    private final Asker author;
+    private final Asker party;
+    private final Consumer<String> tell;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<CompletableFuture<Void>> wishes = new ArrayList<>();
+    private final List<Written> written = new CopyOnWriteArrayList<>();
+    private final List<String> erasures = new CopyOnWriteArrayList<>();
+
+    private record Card(String id, String patient) {
+        String path() {
+            return "/v1/cards/" + id;
+        }
+    }
+
+    /** @param medical the first reads by consent, the next two are the parties */
+    public Wishes(Vertx vertx, Replicas replicas, List<OrganizationId> medical, Consumer<String> tell) {
+        this.reader = new Asker(vertx, replicas, medical.get(0));
+        this.author = new Asker(vertx, replicas, medical.get(1));
+        this.party = new Asker(vertx, replicas, medical.get(2));
+        this.tell = tell;
+    }
+
+    /** Most of it waits for the first amendment, which is the {@link Amender}'s. */
+    public void begin() {
+        Stream.<Runnable>of(this::consentEnds, this::entriesAreErased, this::transaction)
+                .forEach(wish -> wishes.add(CompletableFuture.runAsync(wish, threads)));
+    }
+
+    private void consentEnds() {
+        Card card = open();
+        consent(card);
+        byte[] ended = FhirSamples.consent(card.patient(), card.patient(), reader.organization().value(), "inactive");
+        write(card, ChangeBody.of("ended").entry(ended), "\"inactive\"");
+        note(card);
+        tell.accept("a consent for %s has ended, and its card has gone on".formatted(reader.organization()));
+    }
+
+    private void entriesAreErased() {
+        Card card = open();
+        consent(card);
+        Buffer section = JsonObject.of("section", "medical").toBuffer();
+        String erasure = author.until("an erasure to be committed", () -> {
+            String change = author.post(card.path() + "/erasures", section).getString("change");
+            return Optional.of(change).filter(this::isAgreed);
+        });
+        erasures.add(erasure);
+        tell.accept("a section is erased by " + erasure);
+    }
+
+    /** Each holder approves until the author's service has heard of that. */
+    private boolean isAgreed(String erasure) {
+        Buffer approval = JsonObject.of("approve", true).toBuffer();
+        String path = "/v1/erasures/%s/answer".formatted(erasure);
+        return isCommitted(author.until("the end of the erasure " + erasure, () -> {
+            Optional<JsonObject> report = author.get("/v1/proposals/" + erasure);
+            JsonArray awaited = report.map(now -> now.getJsonArray("awaiting")).orElse(JsonArray.of());
+            Stream.of(reader, party)
+                    .filter(holder -> awaited.contains(holder.organization().value()))
+                    .forEach(holder -> holder.ask(api -> api.post(path, approval, Optional.empty())));
+            return report.filter(now -> now.getBoolean("final"));
+        }));
+    }
+
+    private void transaction() {
+        awaitForms();
+        String url = "urn:uuid:" + UUID.randomUUID();
+        List<String> texts = List.of(text(), text());
+        JsonObject patient = json(FhirSamples.patient("any")).put("name", JsonArray.of(JsonObject.of("family", texts.get(0))));
+        JsonObject note = json(FhirSamples.note("any", "any", texts.get(1))).put("subject", JsonObject.of("reference", url));
+        JsonArray entries = JsonArray.of(entry(url, patient), entry("urn:uuid:" + UUID.randomUUID(), note));
+        Buffer bundle = JsonObject.of("resourceType", "Bundle", "type", "transaction", "entry", entries).toBuffer();
+        JsonArray answers = party.until("a transaction to be committed", () -> party.ask(api -> api.post("/fhir", bundle, Optional.empty()))
+                .map(reply -> reply.json().getJsonArray("entry")));
+        for (int n = 0; n < texts.size(); n++) {
+            String location = answers.getJsonObject(n).getJsonObject("response").getString("location");
+            JsonObject report = party.end(location.substring(location.lastIndexOf('/') + 1));
+            written.add(new Written(report.getString("card"), report.getString("change"), texts.get(n)));
+        }
+        tell.accept("a transaction over two sections is committed");
+    }
+
+    private static JsonObject entry(String url, JsonObject resource) {
+        resource.remove("id");
+        JsonObject request = JsonObject.of("method", "POST", "url", resource.getString("resourceType"));
+        return JsonObject.of("fullUrl", url, "resource", resource, "request", request);
+    }
+
+    private Card open() {
+        return author.until("a card of two parties", () -> {
+            String patient = UUID.randomUUID().toString();
+            ChangeBody opening = ChangeBody.of("opening")
+                    .entry(FhirSamples.patient(patient))
+                    .with("parties", JsonArray.of(author.organization().value(), party.organization().value()));
+            return Optional.of(author.end(author.post("/v1/cards", opening.json()).getString("change")))
+                    .filter(Wishes::isCommitted)
+                    .map(report -> new Card(report.getString("card"), patient));
+        });
+    }
+
+    /**
+     * A Consent with the patient's id, between two entries; returns when the reader has the second. It asks
+     * for the first by itself, which may come to it after the consent has ended or the section is erased.
+     */
+    private void consent(Card card) {
+        note(card);
+        awaitForms();
+        byte[] consent = FhirSamples.consent(card.patient(), card.patient(), reader.organization().value(), "active");
+        write(card, ChangeBody.of("given").entry(consent), "\"permit\"");
+        String later = note(card);
+        reader.until("an entry that it reads by consent", () -> version(reader, card, later));
+    }
+
+    private void awaitForms() {
+        author.until("the first amendment", () -> author.get("/v1/consortium/status")
+                .filter(status -> objects(status.getJsonArray("lanes")).allMatch(lane -> lane.getLong("version") > 1)));
+    }
+
+    private String note(Card card) {
+        String text = text();
+        ChangeBody note = ChangeBody.of("noted").entry(FhirSamples.note(UUID.randomUUID().toString(), card.patient(), text));
+        written.add(new Written(card.id(), write(card, note, text), text));
+        return text;
+    }
+
+    /** Until the card has an entry with this text, whose version it gives: the service may repeat a change, too. */
+    private String write(Card card, ChangeBody change, String text) {
+        return author.until("the entry with " + text, () -> version(author, card, text).or(() -> {
+            Optional<String> key = Optional.of(UUID.randomUUID().toString());
+            return author.ask(api -> api.post(card.path() + "/changes", change.json(), key))
+                    .map(taken -> author.end(taken.json().getString("change")))
+                    .filter(Wishes::isCommitted)
+                    .map(report -> report.getString("change"));
+        }));
+    }
+
+    private static Optional<String> version(Asker asker, Card card, String text) {
+        return asker.get(card.path()).stream()
+                .flatMap(told -> told.getJsonObject("sections").stream())
+                .flatMap(section -> objects(((JsonObject) section.getValue()).getJsonArray("entries")))
+                .filter(entry -> entry.getJsonObject("resource").encode().contains(text))
+                .map(entry -> entry.getString("version"))
+                .findFirst();
+    }
+
+    /** Gives each holder time to hear the receipts of all; the judge finds those that are missing then. */
+    public void awaitReceipts() {
+        List<Asker> holders = List.of(reader, author, party);
+        for (String erasure : erasures) {
+            author.within(RECEIPTS, () -> Optional.of(erasure)
+                    .filter(change -> holders.stream().allMatch(holder -> receipts(holder, change) >= holders.size())));
+        }
+    }
+
+    private static int receipts(Asker holder, String erasure) {
+        return holder.get("/v1/proposals/" + erasure)
+                .map(report -> report.getJsonObject("erasure").getJsonArray("receipts").size())
+                .orElse(0);
+    }
+
+    public List<Written> written() {
+        return List.copyOf(written);
+    }
+
+    private static boolean isCommitted(JsonObject report) {
+        return report.getString("state").equals("committed");
+    }
+
+    private static String text() {
+        return "Kanarie" + UUID.randomUUID().toString().replace("-", "");
+    }
+
+    private static JsonObject json(byte[] resource) {
+        return new JsonObject(Buffer.buffer(resource));
+    }
+
+    private static Stream<JsonObject> objects(JsonArray list) {
+        return IntStream.range(0, list.size()).mapToObj(list::getJsonObject);
+    }
+
+    /** Waits until all wishes have come true; fails if one has not. */
+    @Override
+    public void close() {
+        try {
+            wishes.forEach(CompletableFuture::join);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+}

@@ -1,0 +1,9 @@
+package health.countersign.faults.load;
+
+
+/**
+ * A text that was committed, and is nowhere else: who shows it, reads that change.
+ *
+ * @param change the one that brought it
+ */
+public record Written(String card, String change, String text) {}
