@@ -1,6 +1,7 @@
 // What fhir-kit-client makes of a server. Arguments: its address, a token, a patient with 40 observations.
 import assert from 'node:assert/strict';
 import { Client } from 'fhir-kit-client';
+import { admission, assertAdmitted } from './admission.js';
 
 const [baseUrl, bearerToken, patient] = process.argv.slice(2);
 const client = new Client({ baseUrl, bearerToken });
@@ -14,6 +15,9 @@ await assert.rejects(
   client.update({ resourceType, id, body: { ...mine, active: false } }),
   (refused) => refused.response.status === 412,
 );
+
+const answer = await client.transaction({ body: admission('Kitten') });
+await assertAdmitted('Kitten', answer, (type, made) => client.read({ resourceType: type, id: made }));
 
 const found = [];
 let bundle = await client.search({ resourceType: 'Observation', searchParams: { patient, _count: 7 } });

@@ -1,6 +1,7 @@
 // What Medplum's client makes of a server. Arguments: its address, a token, a patient with 40 observations.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
+import { admission, assertAdmitted } from './admission.js';
 
 globalThis.WebSocket ??= class {}; // older versions of Node have none, and nothing here needs one
 const { MedplumClient } = await import('@medplum/core');
@@ -22,6 +23,9 @@ const once = { resourceType: 'Patient', name: [{ family: 'Once' }], identifier: 
 const search = `identifier=${number.system}|${number.value}`;
 const made = await Promise.all(Array.from({ length: 20 }, () => client.createResourceIfNoneExist(once, search)));
 assert.equal(new Set(made.map((each) => each.id)).size, 1);
+
+const answer = await client.executeBatch(admission('Damson'));
+await assertAdmitted('Damson', answer, (type, each) => client.readResource(type, each));
 
 const found = [];
 for await (const page of client.searchResourcePages('Observation', { patient, _count: 7 })) {

@@ -18,7 +18,14 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.hl7.fhir.r4.model.Bundle;
 import org.hl7.fhir.r4.model.Claim;
+import org.hl7.fhir.r4.model.CodeableConcept;
+import org.hl7.fhir.r4.model.Coding;
 import org.hl7.fhir.r4.model.Encounter;
+import org.hl7.fhir.r4.model.IdType;
+import org.hl7.fhir.r4.model.Observation;
+import org.hl7.fhir.r4.model.Quantity;
+import org.hl7.fhir.r4.model.Reference;
+import ca.uhn.fhir.util.BundleBuilder;
 import org.hl7.fhir.r4.model.OperationOutcome;
 import org.hl7.fhir.r4.model.Patient;
 import org.junit.jupiter.api.Tag;
@@ -64,6 +71,34 @@ class HapiWritesIT {
                         hospital.update().resource(theirs.setActive(false)).execute())
                 .isInstanceOf(PreconditionFailedException.class);
         assertThat(read(id).getActive()).isTrue();
+    }
+
+    @Test
+    void aPatientAndHerObservationsAreOneTransaction() {
+        Patient patient = new Patient().addName(Childhood.name("Together"));
+        patient.addIdentifier().setSystem("urn:example:numbers").setValue(UUID.randomUUID().toString());
+        patient.setId(IdType.newRandomUuid());
+        BundleBuilder builder = new BundleBuilder(hospital.getFhirContext());
+        builder.addTransactionCreateEntry(patient)
+                .conditional("Patient?identifier=urn:example:numbers|" + patient.getIdentifierFirstRep().getValue());
+        for (String code : List.of("789-8", "718-7")) {
+            builder.addTransactionCreateEntry(new Observation()
+                    .setStatus(Observation.ObservationStatus.FINAL)
+                    .setCode(new CodeableConcept(new Coding("http://loinc.org", code, null)))
+                    .setValue(new Quantity(4.12))
+                    .setSubject(new Reference(patient.getIdElement().getValue())));
+        }
+
+        Bundle answer = hospital.transaction().withBundle((Bundle) builder.getBundle()).execute();
+
+        assertThat(answer.getType()).isEqualTo(Bundle.BundleType.TRANSACTIONRESPONSE);
+        assertThat(answer.getEntry()).hasSize(3).allMatch(entry -> entry.getResponse().getStatus().startsWith("201"));
+        String id = new IdType(answer.getEntryFirstRep().getResponse().getLocation()).getIdPart();
+        assertThat(read(id).getNameFirstRep().getFamily()).isEqualTo("Together");
+        Bundle found = hospital.search().forResource(Observation.class).where(Observation.PATIENT.hasId(id)).returnBundle(Bundle.class).execute();
+        assertThat(Hapi.resources(Observation.class, found))
+                .extracting(observation -> observation.getSubject().getReference())
+                .containsExactly("Patient/" + id, "Patient/" + id);
     }
 
     @Test

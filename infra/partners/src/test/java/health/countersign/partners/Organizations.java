@@ -11,6 +11,7 @@ import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.OrganizationFolder;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.Scopes;
+import health.countersign.app.laptop.FirstAmendment;
 import health.countersign.app.laptop.FreeProgramPorts;
 import health.countersign.billing.BillingRules;
 import health.countersign.domain.OrganizationId;
@@ -62,7 +63,7 @@ final class Organizations implements AutoCloseable {
         this.files = new ConsortiumFiles(directory);
     }
 
-    /** Founds a consortium in this directory and starts all that it needs. */
+    /** Founds a consortium in this directory, starts all that it needs, and makes its first amendment. */
     static Organizations start(Vertx vertx, ReverseProxy proxy, Path directory) throws IOException {
         Organizations organizations = new Organizations(vertx, proxy, directory);
         organizations.start();
@@ -92,6 +93,7 @@ final class Organizations implements AutoCloseable {
             String publicUrl = url(organization);
             start(organization, settings -> settings.putObject("fhir").put("public-url", publicUrl));
         }
+        FirstAmendment.make(files);
     }
 
     /**
