@@ -63,7 +63,11 @@ final class FaultRun {
         try (Replicas replicas = new Replicas(world)) {
             List<Subscriber> subscribers = subscribe(replicas);
             EvidenceCollector collector = new EvidenceCollector(world, new EvidenceFolder(evidence));
-            Wishes wishes = new Wishes(world.vertx(), replicas, Cast.of(world.folder().consortium().document()).medical(), tell);
+            Wishes wishes = new Wishes(
+                    world.vertx(),
+                    replicas,
+                    Cast.of(world.folder().consortium().document()).medical(),
+                    tell);
             List<Submission> submissions = new ArrayList<>(drive(replicas, wishes));
             wishes.awaitReceipts();
             boolean rest = comesToRest(replicas, submissions, subscribers);

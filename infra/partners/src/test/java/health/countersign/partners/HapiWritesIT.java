@@ -8,6 +8,7 @@ import ca.uhn.fhir.rest.client.apache.GZipContentInterceptor;
 import ca.uhn.fhir.rest.client.api.IGenericClient;
 import ca.uhn.fhir.rest.server.exceptions.BaseServerResponseException;
 import ca.uhn.fhir.rest.server.exceptions.PreconditionFailedException;
+import ca.uhn.fhir.util.BundleBuilder;
 import health.countersign.app.attack.FhirSamples;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -23,11 +24,10 @@ import org.hl7.fhir.r4.model.Coding;
 import org.hl7.fhir.r4.model.Encounter;
 import org.hl7.fhir.r4.model.IdType;
 import org.hl7.fhir.r4.model.Observation;
-import org.hl7.fhir.r4.model.Quantity;
-import org.hl7.fhir.r4.model.Reference;
-import ca.uhn.fhir.util.BundleBuilder;
 import org.hl7.fhir.r4.model.OperationOutcome;
 import org.hl7.fhir.r4.model.Patient;
+import org.hl7.fhir.r4.model.Quantity;
+import org.hl7.fhir.r4.model.Reference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -76,11 +76,14 @@ class HapiWritesIT {
     @Test
     void aPatientAndHerObservationsAreOneTransaction() {
         Patient patient = new Patient().addName(Childhood.name("Together"));
-        patient.addIdentifier().setSystem("urn:example:numbers").setValue(UUID.randomUUID().toString());
+        patient.addIdentifier()
+                .setSystem("urn:example:numbers")
+                .setValue(UUID.randomUUID().toString());
         patient.setId(IdType.newRandomUuid());
         BundleBuilder builder = new BundleBuilder(hospital.getFhirContext());
         builder.addTransactionCreateEntry(patient)
-                .conditional("Patient?identifier=urn:example:numbers|" + patient.getIdentifierFirstRep().getValue());
+                .conditional("Patient?identifier=urn:example:numbers|"
+                        + patient.getIdentifierFirstRep().getValue());
         for (String code : List.of("789-8", "718-7")) {
             builder.addTransactionCreateEntry(new Observation()
                     .setStatus(Observation.ObservationStatus.FINAL)
@@ -89,13 +92,20 @@ class HapiWritesIT {
                     .setSubject(new Reference(patient.getIdElement().getValue())));
         }
 
-        Bundle answer = hospital.transaction().withBundle((Bundle) builder.getBundle()).execute();
+        Bundle answer =
+                hospital.transaction().withBundle((Bundle) builder.getBundle()).execute();
 
         assertThat(answer.getType()).isEqualTo(Bundle.BundleType.TRANSACTIONRESPONSE);
-        assertThat(answer.getEntry()).hasSize(3).allMatch(entry -> entry.getResponse().getStatus().startsWith("201"));
+        assertThat(answer.getEntry())
+                .hasSize(3)
+                .allMatch(entry -> entry.getResponse().getStatus().startsWith("201"));
         String id = new IdType(answer.getEntryFirstRep().getResponse().getLocation()).getIdPart();
         assertThat(read(id).getNameFirstRep().getFamily()).isEqualTo("Together");
-        Bundle found = hospital.search().forResource(Observation.class).where(Observation.PATIENT.hasId(id)).returnBundle(Bundle.class).execute();
+        Bundle found = hospital.search()
+                .forResource(Observation.class)
+                .where(Observation.PATIENT.hasId(id))
+                .returnBundle(Bundle.class)
+                .execute();
         assertThat(Hapi.resources(Observation.class, found))
                 .extracting(observation -> observation.getSubject().getReference())
                 .containsExactly("Patient/" + id, "Patient/" + id);

@@ -173,7 +173,7 @@ public final class EvidenceCollector {
             for (Subscriber.Note note : subscribers.get(n).notes()) {
                 lines.add(NODES.objectNode()
                         .put("organization", subscribers.get(n).organization().value())
-.put("what", note.what())
+                        .put("what", note.what())
                         .put("change", note.change())
                         .put("card", note.card()));
             }
@@ -210,7 +210,9 @@ public final class EvidenceCollector {
 
     /** These texts, and their cards as every copy of every service shows them, party or not. */
     public void sights(Replicas replicas, List<Written> written) throws IOException {
-        EvidenceFolder.write(folder.written(), written.stream().<ObjectNode>map(JSON::valueToTree).toList());
+        EvidenceFolder.write(
+                folder.written(),
+                written.stream().<ObjectNode>map(JSON::valueToTree).toList());
         List<ObjectNode> lines = new ArrayList<>();
         for (String card : written.stream().map(Written::card).distinct().toList()) {
             for (OrganizationId organization : replicas.organizations()) {
@@ -220,14 +222,17 @@ public final class EvidenceCollector {
         EvidenceFolder.write(folder.sights(), lines);
     }
 
-    private static List<ObjectNode> sights(OrganizationId organization, List<Api> copies, String card) throws IOException {
+    private static List<ObjectNode> sights(OrganizationId organization, List<Api> copies, String card)
+            throws IOException {
         List<ObjectNode> lines = new ArrayList<>();
         for (Api copy : copies) {
             String path = "/v1/cards/" + card;
             ObjectNode line = history(card, copy.get(path + "/history").await());
             line.put("organization", organization.value());
             line.putRawValue("now", new RawValue(copy.get(path).await().json().encode()));
-            line.putRawValue("proposals", new RawValue(copy.get(path + "/proposals").await().json().encode()));
+            line.putRawValue(
+                    "proposals",
+                    new RawValue(copy.get(path + "/proposals").await().json().encode()));
             lines.add(line);
         }
         return lines;

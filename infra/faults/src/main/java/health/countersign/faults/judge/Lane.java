@@ -30,7 +30,9 @@ record Lane(List<Change> changes, List<Violation> violations) {
 
         /** Whether it is for an organization, and opens to it what came before. */
         boolean isFor(String organization) {
-            return hasParty(organization) || lists("/readers", organization) || lists("/handover/parties", organization);
+            return hasParty(organization)
+                    || lists("/readers", organization)
+                    || lists("/handover/parties", organization);
         }
 
         /** Whether an organization may hear of it. */
@@ -44,7 +46,9 @@ record Lane(List<Change> changes, List<Violation> violations) {
 
         /** Its author and who approved it; of an erasure, these are all holders. */
         List<String> signers() {
-            return Stream.concat(Stream.of(header.path("author")), approvals.valueStream().map(approval -> approval.path(0)))
+            return Stream.concat(
+                            Stream.of(header.path("author")),
+                            approvals.valueStream().map(approval -> approval.path(0)))
                     .map(JsonNode::asText)
                     .toList();
         }
@@ -52,7 +56,8 @@ record Lane(List<Change> changes, List<Violation> violations) {
         /** Whether it erases a change of its card that came before it. */
         boolean erases(Change earlier) {
             return header.has("erasure")
-                    && (header.at("/erasure/card").asBoolean() || header.path("section").equals(earlier.header.path("section")));
+                    && (header.at("/erasure/card").asBoolean()
+                            || header.path("section").equals(earlier.header.path("section")));
         }
     }
 
@@ -77,8 +82,8 @@ record Lane(List<Change> changes, List<Violation> violations) {
             followed++;
             head = next.path("id").asText();
             for (JsonNode change : next.at("/metadata/changes")) {
-changes.add(change(head, change));
-}
+                changes.add(change(head, change));
+            }
         }
         if (followed != spending.size()) {
             violations.add(new Violation(

@@ -46,7 +46,8 @@ final class WishJudge {
     private void group(Change change) {
         JsonNode group = change.header().path("group");
         List<JsonNode> beside = cards.get(change.card()).stream()
-                .filter(other -> other.transaction().equals(change.transaction()) && other.header().path("group").equals(group))
+                .filter(other -> other.transaction().equals(change.transaction())
+                        && other.header().path("group").equals(group))
                 .map(other -> other.header().path("commitment"))
                 .toList();
         if (group.isArray() && !beside.equals(group.valueStream().toList())) {
@@ -77,16 +78,27 @@ final class WishJudge {
         for (JsonNode text : written) {
             int place = card.indexOf(changes.get(text.path("change").asText()));
             if (place >= 0) {
-                text(organization, card.subList(place, card.size()), shown.contains(text.path("text").asText()));
+                text(
+                        organization,
+                        card.subList(place, card.size()),
+                        shown.contains(text.path("text").asText()));
             }
         }
         List<JsonNode> told = sight.at("/history/changes").valueStream().toList();
         boolean party = card.stream().allMatch(change -> change.hasParty(organization));
-        if (party && !told.stream().map(each -> each.path("change").asText()).toList().equals(card.stream().map(Change::id).toList())) {
-            violated("I4", "%s tells the history of card %s in another way than the ledger".formatted(organization, sight.path("card").asText()));
+        if (party
+                && !told.stream()
+                        .map(each -> each.path("change").asText())
+                        .toList()
+                        .equals(card.stream().map(Change::id).toList())) {
+            violated(
+                    "I4",
+                    "%s tells the history of card %s in another way than the ledger"
+                            .formatted(organization, sight.path("card").asText()));
         }
         card.stream()
-                .filter(change -> change.header().has("erasure") && change.signers().contains(organization))
+                .filter(change ->
+                        change.header().has("erasure") && change.signers().contains(organization))
                 .forEach(erasure -> receipts(organization, erasure, told));
     }
 

@@ -140,12 +140,16 @@ public final class Amender implements AutoCloseable {
                         epoch.members().stream().map(OrganizationId::value).toList())
                 .put("history", true)
                 .toBuffer();
-        List<String> changes = asker.until("cards", () -> asker.get("/v1/cards?limit=100")).getJsonArray("cards").stream()
-                .filter(this::isOfAllFounders)
-                .limit(HANDED_OVER)
-                .map(card -> asker.post("/v1/cards/%s/parties".formatted(card), body).getString("change"))
+        List<String> changes =
+                asker.until("cards", () -> asker.get("/v1/cards?limit=100")).getJsonArray("cards").stream()
+                        .filter(this::isOfAllFounders)
+                        .limit(HANDED_OVER)
+                        .map(card -> asker.post("/v1/cards/%s/parties".formatted(card), body)
+                                .getString("change"))
+                        .toList();
+        List<String> ends = changes.stream()
+                .map(change -> asker.end(change).getString("state"))
                 .toList();
-        List<String> ends = changes.stream().map(change -> asker.end(change).getString("state")).toList();
         tell.accept("cards are handed to %s: %s".formatted(laboratory, ends));
     }
 

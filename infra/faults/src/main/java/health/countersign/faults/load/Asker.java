@@ -21,7 +21,11 @@ record Asker(Vertx vertx, Replicas replicas, OrganizationId organization) {
     /** The good answer of the first copy of the service that gives one. */
     Optional<Reply> ask(Function<Api, Future<Reply>> request) {
         for (Api copy : replicas.of(organization)) {
-            Optional<Reply> reply = request.apply(copy).map(Optional::of).otherwise(Optional.empty()).await().filter(Reply::isDone);
+            Optional<Reply> reply = request.apply(copy)
+                    .map(Optional::of)
+                    .otherwise(Optional.empty())
+                    .await()
+                    .filter(Reply::isDone);
             if (reply.isPresent()) {
                 return reply;
             }
@@ -36,18 +40,22 @@ record Asker(Vertx vertx, Replicas replicas, OrganizationId organization) {
     /** Sends it until it is taken, each time with the same key. */
     JsonObject post(String path, Buffer body) {
         Optional<String> key = Optional.of(UUID.randomUUID().toString());
-        return until("a service to take " + path, () -> ask(api -> api.post(path, body, key))).json();
+        return until("a service to take " + path, () -> ask(api -> api.post(path, body, key)))
+                .json();
     }
 
     /** The last report of a change, or of the one that took its place. */
     JsonObject end(String change) {
-        JsonObject report = until("the end of " + change, () -> get("/v1/proposals/" + change).filter(now -> now.getBoolean("final")));
+        JsonObject report = until(
+                "the end of " + change, () -> get("/v1/proposals/" + change).filter(now -> now.getBoolean("final")));
         return report.containsKey("replacedBy") ? end(report.getString("replacedBy")) : report;
     }
 
     /** Fails if it does not come. */
     <T> T until(String what, Supplier<Optional<T>> attempt) {
-        return within(PATIENCE, attempt).orElseThrow(() -> new IllegalStateException("waited in vain for %s at %s".formatted(what, organization)));
+        return within(PATIENCE, attempt)
+                .orElseThrow(
+                        () -> new IllegalStateException("waited in vain for %s at %s".formatted(what, organization)));
     }
 
     /** Nothing if it does not come. */

@@ -60,7 +60,8 @@ public final class Wishes implements AutoCloseable {
     private void consentEnds() {
         Card card = open();
         consent(card);
-        byte[] ended = FhirSamples.consent(card.patient(), card.patient(), reader.organization().value(), "inactive");
+        byte[] ended = FhirSamples.consent(
+                card.patient(), card.patient(), reader.organization().value(), "inactive");
         write(card, ChangeBody.of("ended").entry(ended), "\"inactive\"");
         note(card);
         tell.accept("a consent for %s has ended, and its card has gone on".formatted(reader.organization()));
@@ -96,12 +97,17 @@ public final class Wishes implements AutoCloseable {
         awaitForms();
         String url = "urn:uuid:" + UUID.randomUUID();
         List<String> texts = List.of(text(), text());
-        JsonObject patient = json(FhirSamples.patient("any")).put("name", JsonArray.of(JsonObject.of("family", texts.get(0))));
-        JsonObject note = json(FhirSamples.note("any", "any", texts.get(1))).put("subject", JsonObject.of("reference", url));
+        JsonObject patient =
+                json(FhirSamples.patient("any")).put("name", JsonArray.of(JsonObject.of("family", texts.get(0))));
+        JsonObject note =
+                json(FhirSamples.note("any", "any", texts.get(1))).put("subject", JsonObject.of("reference", url));
         JsonArray entries = JsonArray.of(entry(url, patient), entry("urn:uuid:" + UUID.randomUUID(), note));
-        Buffer bundle = JsonObject.of("resourceType", "Bundle", "type", "transaction", "entry", entries).toBuffer();
-        JsonArray answers = party.until("a transaction to be committed", () -> party.ask(api -> api.post("/fhir", bundle, Optional.empty()))
-                .map(reply -> reply.json().getJsonArray("entry")));
+        Buffer bundle = JsonObject.of("resourceType", "Bundle", "type", "transaction", "entry", entries)
+                .toBuffer();
+        JsonArray answers = party.until(
+                "a transaction to be committed",
+                () -> party.ask(api -> api.post("/fhir", bundle, Optional.empty()))
+                        .map(reply -> reply.json().getJsonArray("entry")));
         for (int n = 0; n < texts.size(); n++) {
             String location = answers.getJsonObject(n).getJsonObject("response").getString("location");
             JsonObject report = party.end(location.substring(location.lastIndexOf('/') + 1));
@@ -121,8 +127,13 @@ public final class Wishes implements AutoCloseable {
             String patient = UUID.randomUUID().toString();
             ChangeBody opening = ChangeBody.of("opening")
                     .entry(FhirSamples.patient(patient))
-                    .with("parties", JsonArray.of(author.organization().value(), party.organization().value()));
-            return Optional.of(author.end(author.post("/v1/cards", opening.json()).getString("change")))
+                    .with(
+                            "parties",
+                            JsonArray.of(
+                                    author.organization().value(),
+                                    party.organization().value()));
+            return Optional.of(
+                            author.end(author.post("/v1/cards", opening.json()).getString("change")))
                     .filter(Wishes::isCommitted)
                     .map(report -> new Card(report.getString("card"), patient));
         });
@@ -135,33 +146,40 @@ public final class Wishes implements AutoCloseable {
     private void consent(Card card) {
         note(card);
         awaitForms();
-        byte[] consent = FhirSamples.consent(card.patient(), card.patient(), reader.organization().value(), "active");
+        byte[] consent = FhirSamples.consent(
+                card.patient(), card.patient(), reader.organization().value(), "active");
         write(card, ChangeBody.of("given").entry(consent), "\"permit\"");
         String later = note(card);
         reader.until("an entry that it reads by consent", () -> version(reader, card, later));
     }
 
     private void awaitForms() {
-        author.until("the first amendment", () -> author.get("/v1/consortium/status")
-                .filter(status -> objects(status.getJsonArray("lanes")).allMatch(lane -> lane.getLong("version") > 1)));
+        author.until(
+                "the first amendment",
+                () -> author.get("/v1/consortium/status")
+                        .filter(status ->
+                                objects(status.getJsonArray("lanes")).allMatch(lane -> lane.getLong("version") > 1)));
     }
 
     private String note(Card card) {
         String text = text();
-        ChangeBody note = ChangeBody.of("noted").entry(FhirSamples.note(UUID.randomUUID().toString(), card.patient(), text));
+        ChangeBody note =
+                ChangeBody.of("noted").entry(FhirSamples.note(UUID.randomUUID().toString(), card.patient(), text));
         written.add(new Written(card.id(), write(card, note, text), text));
         return text;
     }
 
     /** Until the card has an entry with this text, whose version it gives: the service may repeat a change, too. */
     private String write(Card card, ChangeBody change, String text) {
-        return author.until("the entry with " + text, () -> version(author, card, text).or(() -> {
-            Optional<String> key = Optional.of(UUID.randomUUID().toString());
-            return author.ask(api -> api.post(card.path() + "/changes", change.json(), key))
-                    .map(taken -> author.end(taken.json().getString("change")))
-                    .filter(Wishes::isCommitted)
-                    .map(report -> report.getString("change"));
-        }));
+        return author.until(
+                "the entry with " + text,
+                () -> version(author, card, text).or(() -> {
+                    Optional<String> key = Optional.of(UUID.randomUUID().toString());
+                    return author.ask(api -> api.post(card.path() + "/changes", change.json(), key))
+                            .map(taken -> author.end(taken.json().getString("change")))
+                            .filter(Wishes::isCommitted)
+                            .map(report -> report.getString("change"));
+                }));
     }
 
     private static Optional<String> version(Asker asker, Card card, String text) {
@@ -177,14 +195,18 @@ public final class Wishes implements AutoCloseable {
     public void awaitReceipts() {
         List<Asker> holders = List.of(reader, author, party);
         for (String erasure : erasures) {
-            author.within(RECEIPTS, () -> Optional.of(erasure)
-                    .filter(change -> holders.stream().allMatch(holder -> receipts(holder, change) >= holders.size())));
+            author.within(
+                    RECEIPTS,
+                    () -> Optional.of(erasure)
+                            .filter(change ->
+                                    holders.stream().allMatch(holder -> receipts(holder, change) >= holders.size())));
         }
     }
 
     private static int receipts(Asker holder, String erasure) {
         return holder.get("/v1/proposals/" + erasure)
-                .map(report -> report.getJsonObject("erasure").getJsonArray("receipts").size())
+                .map(report ->
+                        report.getJsonObject("erasure").getJsonArray("receipts").size())
                 .orElse(0);
     }
 

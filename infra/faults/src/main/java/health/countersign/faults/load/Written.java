@@ -1,6 +1,5 @@
 package health.countersign.faults.load;
 
-
 /**
  * A text that was committed, and is nowhere else: who shows it, reads that change.
  *

@@ -134,11 +134,14 @@ class WishJudgeTest {
     }
 
     private void shows(String organization, String texts, String receipts) {
-        String signed = Stream.of(receipts.split(" ")).map("{'organization':'%s'}"::formatted).collect(Collectors.joining(","));
+        String signed = Stream.of(receipts.split(" "))
+                .map("{'organization':'%s'}"::formatted)
+                .collect(Collectors.joining(","));
         String history = ledger.stream()
                 .map(change -> "{'change':'%s','erasure':{'receipts':[%s]}}".formatted(change.id(), signed))
                 .collect(Collectors.joining(","));
-        sights.add("{'organization':'%s','card':'c','now':'%s','history':{'changes':[%s]}}".formatted(organization, texts, history));
+        sights.add("{'organization':'%s','card':'c','now':'%s','history':{'changes':[%s]}}"
+                .formatted(organization, texts, history));
     }
 
     private void hears(String organization, String change) {
@@ -149,12 +152,17 @@ class WishJudgeTest {
         Files.createDirectories(folder.resolve("streams"));
         write("streams/0.jsonl", notes);
         write("sights.jsonl", sights);
-        write("written.jsonl", List.of("{'change':'before','text':'text-before'}", "{'change':'after','text':'text-after'}"));
-        return WishJudge.judge(folder, ledger).stream().map(Violation::invariant).toList();
+        write(
+                "written.jsonl",
+                List.of("{'change':'before','text':'text-before'}", "{'change':'after','text':'text-after'}"));
+        return WishJudge.judge(folder, ledger).stream()
+                .map(Violation::invariant)
+                .toList();
     }
 
     private void write(String name, List<String> lines) throws IOException {
-        Files.write(folder.resolve(name), lines.stream().map(WishJudgeTest::json).toList());
+        Files.write(
+                folder.resolve(name), lines.stream().map(WishJudgeTest::json).toList());
     }
 
     private static String json(String text) {

@@ -67,7 +67,9 @@ record Office(String id, Path directory, int port) {
 
     private Told submit(String path, ChangeBody change) {
         return send(
-                request(path).header("content-type", "application/json").POST(BodyPublishers.ofString(change.json().toString())),
+                request(path)
+                        .header("content-type", "application/json")
+                        .POST(BodyPublishers.ofString(change.json().toString())),
                 token());
     }
 

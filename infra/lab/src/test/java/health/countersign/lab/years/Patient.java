@@ -64,7 +64,10 @@ final class Patient {
         assertThat(practice.get(card.path() + "/history").body()).contains(BEFORE, DURING);
 
         JsonObject now = hospice.get(card.path()).json();
-        JsonObject given = now.getJsonObject("sections").getJsonObject("consent").getJsonArray("entries").getJsonObject(0);
+        JsonObject given = now.getJsonObject("sections")
+                .getJsonObject("consent")
+                .getJsonArray("entries")
+                .getJsonObject(0);
         assertThat(given.getString("effect")).isEqualTo("enforced");
         assertThat(now.getJsonArray("readers")).containsExactly("practice");
         hospice.change(card, consent(consent, "inactive"));
@@ -76,13 +79,17 @@ final class Patient {
     }
 
     private void note(String text) {
-        hospice.change(card, ChangeBody.of(REASON).entry(FhirSamples.note(UUID.randomUUID().toString(), card.patient(), text)));
+        hospice.change(
+                card,
+                ChangeBody.of(REASON).entry(FhirSamples.note(UUID.randomUUID().toString(), card.patient(), text)));
     }
 
     /** After an amendment that followed her last entry: who has applied that has applied all that came before it. */
     void isNoLongerReadByThePractice() throws IOException {
         valley.awaitVersion("practice");
-        assertThat(practice.get(card.path()).body()).contains(BEFORE, DURING, "no-longer-reader").doesNotContain(AFTER);
+        assertThat(practice.get(card.path()).body())
+                .contains(BEFORE, DURING, "no-longer-reader")
+                .doesNotContain(AFTER);
         assertThat(remains.files("hospice", new Scan(List.of(AFTER)))).isNotEmpty();
         assertThat(remains.files("practice", new Scan(List.of(AFTER)))).isEmpty();
     }
@@ -98,17 +105,22 @@ final class Patient {
         erasure = propose();
         answer("lab", "approve", erasure);
         answer("practice", "approve", erasure);
-        String status = valley.succeed("erasure status %s --dir @hospice --wait 180".formatted(erasure)).text();
+        String status = valley.succeed("erasure status %s --dir @hospice --wait 180".formatted(erasure))
+                .text();
         for (String holder : HOLDERS) {
             assertThat(status).containsPattern(holder + " .*receipt verified");
             assertThat(valley.office(holder).get(card.path()).body()).contains(card.patient(), "\"erased\"");
-            assertThat(remains.files(holder, texts, keys)).as("what is left at %s after its receipt", holder).isEmpty();
+            assertThat(remains.files(holder, texts, keys))
+                    .as("what is left at %s after its receipt", holder)
+                    .isEmpty();
         }
     }
 
     private void everySearchFindsSomething() throws IOException, SQLException {
         List<byte[]> known = remains.keys();
-        assertThat(known).as("an index key, and section keys with and without the practice").hasSizeGreaterThan(2);
+        assertThat(known)
+                .as("an index key, and section keys with and without the practice")
+                .hasSizeGreaterThan(2);
         keys = Scan.ofBytes(known);
         for (String holder : HOLDERS) {
             assertThat(remains.files(holder, texts)).as("texts at " + holder).isNotEmpty();
@@ -125,7 +137,9 @@ final class Patient {
     }
 
     private void answer(String holder, String command, String change) {
-        await(holder + " is asked").pollDelay(Duration.ZERO).atMost(Valley.PATIENCE)
+        await(holder + " is asked")
+                .pollDelay(Duration.ZERO)
+                .atMost(Valley.PATIENCE)
                 .until(() -> valley.office(holder).get("/v1/erasures").body().contains(change));
         assertThat(valley.succeed("erasure list --dir @" + holder).text()).contains(change);
         valley.succeed("erasure %s %s --dir @%s".formatted(command, change, holder));
@@ -135,7 +149,9 @@ final class Patient {
     void holdersDestroyTheirOldKeys() {
         for (String holder : HOLDERS) {
             valley.awaitVersion(holder);
-            await().pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1)).atMost(Valley.PATIENCE)
+            await().pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .atMost(Valley.PATIENCE)
                     .untilAsserted(() -> valley.succeed("keys destroy-replaced --yes --dir @" + holder));
         }
         valley.service("hospice").process().kill();

@@ -112,18 +112,25 @@ final class Remains {
     /** Those that a private wrapping key opens which is in any file of the valley. */
     List<Wrap> opened(List<Wrap> wraps) throws IOException {
         List<WrappingKey> keys = all(valley.path(""), SMALL_BYTES).stream()
-                .flatMap(file -> WRAPPING_KEY.matcher(new String(read(file), StandardCharsets.ISO_8859_1)).results())
+                .flatMap(file -> WRAPPING_KEY
+                        .matcher(new String(read(file), StandardCharsets.ISO_8859_1))
+                        .results())
                 .map(found -> WrappingKey.of(Base64Url.decode(found.group(1))))
                 .toList();
         assertThat(keys).as("wrapping keys to try").isNotEmpty();
-        return wraps.stream().filter(wrap -> keys.stream().anyMatch(key -> key.unwrap(wrap).isPresent())).toList();
+        return wraps.stream()
+                .filter(wrap -> keys.stream().anyMatch(key -> key.unwrap(wrap).isPresent()))
+                .toList();
     }
 
     private List<Event> events() {
         Path file = valley.settings(party, AnyProgram.MEDICAL);
-        Map<String, Object> settings = Settings.read(MemberSettings.class, Optional.of(file), Map.of()).kafka().common();
+        Map<String, Object> settings = Settings.read(MemberSettings.class, Optional.of(file), Map.of())
+                .kafka()
+                .common();
         List<Event> events = new ArrayList<>();
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+        try (KafkaConsumer<byte[], byte[]> consumer =
+                new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             List<TopicPartition> partitions = Stream.of(Topic.PROPOSALS, Topic.KEYS)
                     .flatMap(topic -> consumer.partitionsFor(topic.wire()).stream())
                     .map(partition -> new TopicPartition(partition.topic(), partition.partition()))

@@ -223,7 +223,13 @@ class TenYearsIT {
         Path document = Files.copy(valley.path("clinic/consortium.json"), valley.path("audited.json"));
         valley.succeed("verify --consortium @audited.json --ledger " + grounds.ledger());
         valley.succeed("export --dir @lab --out @pack.zip --card %s --card %s --card %s --card %s --ledger %s %s"
-                .formatted(old.id(), withHistory.id(), withoutHistory.id(), patient.card().id(), grounds.ledger(), grounds.proofs()));
+                .formatted(
+                        old.id(),
+                        withHistory.id(),
+                        withoutHistory.id(),
+                        patient.card().id(),
+                        grounds.ledger(),
+                        grounds.proofs()));
         IndependentVerifier.Answer theirs = IndependentVerifier.launch(valley.path("pack.zip"), document);
         assertThat(theirs.lines()).endsWith("verified");
         patient.isToldAsErasedIn(theirs.lines());

@@ -29,7 +29,10 @@ import picocli.CommandLine.Spec;
             "They open what Kafka keeps of erased sections. Your service tells which keys hold now; these stay, and so "
                     + "do keys that wait for an amendment. Without --yes it only says what would be lost."
         },
-        footer = {"  countersign keys destroy-replaced --dir data", "  countersign keys destroy-replaced --dir data --yes"},
+        footer = {
+            "  countersign keys destroy-replaced --dir data",
+            "  countersign keys destroy-replaced --dir data --yes"
+        },
         exitCodeList = {
             "0:No replaced wrapping key is left.",
             "1:Nothing was destroyed: it is too early, or --yes is missing.",
@@ -52,7 +55,8 @@ final class DestroyReplacedCommand implements Callable<Integer> {
         try {
             return destroy(directory, Console.of(spec));
         } catch (IOException failed) {
-            throw CommandFailure.unreachable("the keys in %s cannot be read or changed: %s".formatted(directory, failed), failed);
+            throw CommandFailure.unreachable(
+                    "the keys in %s cannot be read or changed: %s".formatted(directory, failed), failed);
         } catch (MalformedException unusable) {
             throw new CommandFailure(Exit.USAGE, unusable.getMessage(), unusable);
         }
@@ -69,9 +73,11 @@ final class DestroyReplacedCommand implements Callable<Integer> {
         }
         requireUnneeded(service.status().json(), latest);
         String what = "%s in %s".formatted(StatusText.count(replaced.size(), "replaced wrapping key"), directory);
-        console.line("Without the %s, %s cannot read old proposals in Kafka any more.".formatted(what, caller.organization()));
-        console.line("If it loses its view, it gets the keys of sections from other readers. A section whose readers all "
-                + "lose their views is lost: back up the view.");
+        console.line("Without the %s, %s cannot read old proposals in Kafka any more."
+                .formatted(what, caller.organization()));
+        console.line(
+                "If it loses its view, it gets the keys of sections from other readers. A section whose readers all "
+                        + "lose their views is lost: back up the view.");
         if (!yes) {
             console.line("nothing is destroyed yet; next:");
             console.line("  " + caller.in(ShellLine.of("keys", "destroy-replaced", "--yes")));
@@ -87,8 +93,8 @@ final class DestroyReplacedCommand implements Callable<Integer> {
     private List<PublicKey> replaced(Epoch latest, List<PublicKey> here, Path directory) {
         PublicKey current = wrappingKey(latest)
                 .filter(here::contains)
-                .orElseThrow(() -> CommandFailure.usage(
-                        "%s has not the keys with which %s is a member now".formatted(directory, caller.organization())));
+                .orElseThrow(() -> CommandFailure.usage("%s has not the keys with which %s is a member now"
+                        .formatted(directory, caller.organization())));
         return latest.all().stream()
                 .flatMap(epoch -> wrappingKey(epoch).stream())
                 .filter(key -> !key.equals(current) && here.contains(key))
@@ -97,7 +103,9 @@ final class DestroyReplacedCommand implements Callable<Integer> {
     }
 
     private Optional<PublicKey> wrappingKey(Epoch epoch) {
-        return epoch.document().organization(caller.organization()).map(member -> member.keys().wrapping());
+        return epoch.document()
+                .organization(caller.organization())
+                .map(member -> member.keys().wrapping());
     }
 
     private void requireUnneeded(JsonObject status, Epoch latest) {
@@ -107,15 +115,19 @@ final class DestroyReplacedCommand implements Callable<Integer> {
         }
         if (StatusText.objects(status.getJsonArray("lanes")).stream()
                 .anyMatch(lane -> lane.getLong("version") != latest.version())) {
-            throw new CommandFailure(Exit.NO, "not all lanes are at version %d: try again when they are".formatted(latest.version()));
+            throw new CommandFailure(
+                    Exit.NO, "not all lanes are at version %d: try again when they are".formatted(latest.version()));
         }
         long since = StatusText.objects(status.getJsonArray("members")).stream()
                 .filter(member -> self.equals(member.getString("id")))
                 .mapToLong(member -> member.getLong("keysSince", Long.MAX_VALUE))
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
-        if (StatusText.objects(status.getJsonArray("waiting")).stream().anyMatch(each -> each.getLong("since") <= since)) {
-            throw new CommandFailure(Exit.NO, "changes that were made under the old keys are not decided: 'countersign status' shows them");
+        if (StatusText.objects(status.getJsonArray("waiting")).stream()
+                .anyMatch(each -> each.getLong("since") <= since)) {
+            throw new CommandFailure(
+                    Exit.NO,
+                    "changes that were made under the old keys are not decided: 'countersign status' shows them");
         }
     }
 }

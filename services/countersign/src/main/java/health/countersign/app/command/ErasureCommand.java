@@ -43,14 +43,21 @@ public final class ErasureCommand extends CommandGroup {
     static final String AWAY = "3:Cannot reach the service.";
 
     private static void answer(CallerOptions caller, ChangeId change, JsonObject answer) {
-        caller.ask(api -> api.post("/v1/erasures/%s/answer".formatted(change.hex()), answer.toBuffer(), Optional.empty()));
+        caller.ask(
+                api -> api.post("/v1/erasures/%s/answer".formatted(change.hex()), answer.toBuffer(), Optional.empty()));
     }
 
     /** {@code countersign erasure propose}. */
     @Command(
             name = "propose",
-            description = {"Asks all who hold a section or a card to erase it.", "They have 30 days to answer. One refusal ends it."},
-            footer = {"  countersign erasure propose 6f1c2f0e-… --section medical", "  countersign erasure propose 6f1c2f0e-… --whole-card"},
+            description = {
+                "Asks all who hold a section or a card to erase it.",
+                "They have 30 days to answer. One refusal ends it."
+            },
+            footer = {
+                "  countersign erasure propose 6f1c2f0e-… --section medical",
+                "  countersign erasure propose 6f1c2f0e-… --whole-card"
+            },
             exitCodeList = {"0:It is proposed.", REFUSED, USAGE, AWAY})
     static final class Propose implements Callable<Integer> {
         @Spec
@@ -72,7 +79,9 @@ public final class ErasureCommand extends CommandGroup {
         public Integer call() {
             JsonObject body = body();
             String path = "/v1/cards/%s/erasures".formatted(caller.card(card));
-            String change = caller.ask(api -> api.post(path, body.toBuffer(), Optional.empty())).json().getString("change");
+            String change = caller.ask(api -> api.post(path, body.toBuffer(), Optional.empty()))
+                    .json()
+                    .getString("change");
             Console console = Console.of(spec);
             console.line("proposed the erasure " + change);
             console.line("next: each of the other holders approves or refuses it. This shows their answers:");
@@ -87,7 +96,10 @@ public final class ErasureCommand extends CommandGroup {
             if (wholeCard) {
                 return JsonObject.of("wholeCard", true);
             }
-            ArgumentCheck.requireOneOf("--section", List.of(section), Stream.of(Section.values()).map(Section::wire).toList());
+            ArgumentCheck.requireOneOf(
+                    "--section",
+                    List.of(section),
+                    Stream.of(Section.values()).map(Section::wire).toList());
             if (section.equals(Section.IDENTITY.wire())) {
                 throw CommandFailure.usage("the section identity is erased only with the --whole-card");
             }
@@ -111,7 +123,8 @@ public final class ErasureCommand extends CommandGroup {
         @Override
         public Integer call() {
             Console console = Console.of(spec);
-            List<JsonObject> reports = StatusText.objects(caller.ask(api -> api.get("/v1/erasures")).json().getJsonArray("erasures"));
+            List<JsonObject> reports = StatusText.objects(
+                    caller.ask(api -> api.get("/v1/erasures")).json().getJsonArray("erasures"));
             if (reports.isEmpty()) {
                 console.line("no erasure waits");
             }
@@ -127,7 +140,10 @@ public final class ErasureCommand extends CommandGroup {
     /** {@code countersign erasure approve}. */
     @Command(
             name = "approve",
-            description = {"Agrees to an erasure, in the name of your organization.", "When all holders have agreed, it cannot be undone."},
+            description = {
+                "Agrees to an erasure, in the name of your organization.",
+                "When all holders have agreed, it cannot be undone."
+            },
             footer = "  countersign erasure approve 81dadf9d…",
             exitCodeList = {"0:It is approved.", REFUSED, USAGE, AWAY})
     static final class Approve implements Callable<Integer> {
@@ -148,7 +164,8 @@ public final class ErasureCommand extends CommandGroup {
             Console console = Console.of(spec);
             console.line("approved the erasure of " + report.subject());
             console.line("When all of %s have agreed, each destroys every entry there, with all its versions and keys. "
-                    .formatted(String.join(", ", report.holders())) + "That cannot be undone.");
+                            .formatted(String.join(", ", report.holders()))
+                    + "That cannot be undone.");
             return Exit.OK;
         }
     }
@@ -169,7 +186,11 @@ public final class ErasureCommand extends CommandGroup {
         @Parameters(paramLabel = "CHANGE", description = "Id of the erasure.")
         private String change;
 
-        @Option(names = "--keep-until", paramLabel = "DATE", required = true, description = "Until when you must keep it, as YYYY-MM-DD. The other holders are told.")
+        @Option(
+                names = "--keep-until",
+                paramLabel = "DATE",
+                required = true,
+                description = "Until when you must keep it, as YYYY-MM-DD. The other holders are told.")
         private String keepUntil;
 
         @Override
@@ -178,7 +199,8 @@ public final class ErasureCommand extends CommandGroup {
             LocalDate date = date();
             ErasureReport report = ErasureReport.of(caller, id, 0);
             answer(caller, id, JsonObject.of("keepUntil", date.toString()));
-            Console.of(spec).line("refused the erasure of %s: it must be kept until %s".formatted(report.subject(), date));
+            Console.of(spec)
+                    .line("refused the erasure of %s: it must be kept until %s".formatted(report.subject(), date));
             return Exit.OK;
         }
 
@@ -186,7 +208,8 @@ public final class ErasureCommand extends CommandGroup {
             try {
                 return LocalDate.parse(keepUntil);
             } catch (DateTimeParseException none) {
-                throw new CommandFailure(Exit.USAGE, "--keep-until: '%s' is no date such as 2036-12-31".formatted(keepUntil), none);
+                throw new CommandFailure(
+                        Exit.USAGE, "--keep-until: '%s' is no date such as 2036-12-31".formatted(keepUntil), none);
             }
         }
     }

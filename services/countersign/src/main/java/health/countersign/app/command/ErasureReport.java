@@ -11,7 +11,8 @@ import java.util.Optional;
 record ErasureReport(JsonObject report) {
     /** Asks the service, which waits for the decision for at most so many seconds. */
     static ErasureReport of(CallerOptions caller, ChangeId change, int seconds) {
-        JsonObject report = caller.ask(api -> api.get("/v1/proposals/" + change.hex(), seconds)).json();
+        JsonObject report = caller.ask(api -> api.get("/v1/proposals/" + change.hex(), seconds))
+                .json();
         if (!report.containsKey("erasure")) {
             throw CommandFailure.usage("the change %s is no erasure".formatted(change.hex()));
         }
@@ -44,7 +45,8 @@ record ErasureReport(JsonObject report) {
         return List.of(
                 "Erasure " + change(),
                 "  of " + subject(),
-                "  proposed by %s; %s%s".formatted(report.getString("author"), state, sentence == null ? "" : ": " + sentence));
+                "  proposed by %s; %s%s"
+                        .formatted(report.getString("author"), state, sentence == null ? "" : ": " + sentence));
     }
 
     /** Its author among them. */

@@ -64,7 +64,10 @@ final class ErasureStatusCommand implements Callable<Integer> {
     @Parameters(paramLabel = "CHANGE", description = "Id of the erasure.")
     private String change;
 
-    @Option(names = "--wait", paramLabel = "SECONDS", description = "How long to wait for the decision and all receipts (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            description = "How long to wait for the decision and all receipts (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Override
@@ -93,9 +96,11 @@ final class ErasureStatusCommand implements Callable<Integer> {
         Map<String, Receipt> receipts = new HashMap<>();
         for (String holder : report.holders()) {
             OrganizationId organization = new OrganizationId(holder);
-            receipts.put(holder, report.receipt(holder)
-                    .map(signature -> verify(id, organization, signature, latest))
-                    .orElse(latest.members().contains(organization) ? Receipt.MISSING : Receipt.GONE));
+            receipts.put(
+                    holder,
+                    report.receipt(holder)
+                            .map(signature -> verify(id, organization, signature, latest))
+                            .orElse(latest.members().contains(organization) ? Receipt.MISSING : Receipt.GONE));
         }
         return receipts;
     }

@@ -20,7 +20,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "keys",
         description = "Creates the keys of an organization, and destroys replaced ones.",
-        footer = {"  countersign keys generate --out keys --offline /media/stick/keys", "  countersign keys destroy-replaced --dir data"},
+        footer = {
+            "  countersign keys generate --out keys --offline /media/stick/keys",
+            "  countersign keys destroy-replaced --dir data"
+        },
         exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot write files."},
         subcommands = {KeysCommand.Generate.class, DestroyReplacedCommand.class})
 public final class KeysCommand extends CommandGroup {

@@ -65,22 +65,30 @@ class ErasureCommandTest {
     @Test
     void badArgumentsReachNoService() {
         assertThat(erasure(Exit.USAGE, "propose " + CARD)).contains("either a --section or");
-        assertThat(erasure(Exit.USAGE, "propose " + CARD + " --section medical --whole-card")).contains("either");
+        assertThat(erasure(Exit.USAGE, "propose " + CARD + " --section medical --whole-card"))
+                .contains("either");
         assertThat(erasure(Exit.USAGE, "propose " + CARD + " --section dental")).contains("is not one of");
-        assertThat(erasure(Exit.USAGE, "propose " + CARD + " --section identity")).contains("only with the --whole");
+        assertThat(erasure(Exit.USAGE, "propose " + CARD + " --section identity"))
+                .contains("only with the --whole");
         assertThat(erasure(Exit.USAGE, "approve 81")).contains("is not the id of a change");
-        assertThat(erasure(Exit.USAGE, "refuse " + CHANGE + " --keep-until 2036-02-30")).contains("is no date");
+        assertThat(erasure(Exit.USAGE, "refuse " + CHANGE + " --keep-until 2036-02-30"))
+                .contains("is no date");
 
         assertThat(service.heard).isEmpty();
     }
 
     @Test
     void aHolderFindsWhatWaitsAndIsToldWhatItsApprovalDestroys() {
-        service.instead.put("/v1/erasures", JsonObject.of("erasures", JsonArray.of(report("pending"))).encode());
+        service.instead.put(
+                "/v1/erasures",
+                JsonObject.of("erasures", JsonArray.of(report("pending"))).encode());
         tell(report("pending"));
 
-        assertThat(erasure(Exit.OK, "list")).contains(CHANGE, "proposed by hospital-a").containsPattern("clinic +has not answered");
-        assertThat(erasure(Exit.OK, "approve " + CHANGE)).contains("the section medical of the card " + CARD, "destroys every entry", "cannot be undone");
+        assertThat(erasure(Exit.OK, "list"))
+                .contains(CHANGE, "proposed by hospital-a")
+                .containsPattern("clinic +has not answered");
+        assertThat(erasure(Exit.OK, "approve " + CHANGE))
+                .contains("the section medical of the card " + CARD, "destroys every entry", "cannot be undone");
         assertThat(service.heard).containsEntry(ANSWER, "{\"approve\":true}");
         erasure(Exit.NOT_YET, "status " + CHANGE);
     }
@@ -103,7 +111,8 @@ class ErasureCommandTest {
         erasure(Exit.OK, "refuse " + CHANGE + " --keep-until 2036-12-31");
 
         assertThat(service.heard).containsEntry(ANSWER, "{\"keepUntil\":\"2036-12-31\"}");
-        assertThat(erasure(Exit.NO, "status " + CHANGE)).containsPattern("clinic +refused: must keep it until 2036-12-31");
+        assertThat(erasure(Exit.NO, "status " + CHANGE))
+                .containsPattern("clinic +refused: must keep it until 2036-12-31");
     }
 
     @Test
@@ -123,7 +132,11 @@ class ErasureCommandTest {
     private static JsonObject receipt(String holder, String signer) throws IOException {
         Path keys = root.resolve("data/organizations/%s/keys".formatted(signer));
         byte[] statement = ErasureReceipt.signedBytes(new ChangeId(CHANGE), new OrganizationId(holder));
-        String signature = new KeyDirectory(keys, Ed25519.preferred()).read().approval().sign(statement).base64();
+        String signature = new KeyDirectory(keys, Ed25519.preferred())
+                .read()
+                .approval()
+                .sign(statement)
+                .base64();
         return JsonObject.of("organization", holder, "signature", signature);
     }
 
@@ -134,7 +147,15 @@ class ErasureCommandTest {
                 .put("deadline", "2030-01-01T00:00:00Z")
                 .put("approvals", JsonArray.of())
                 .put("refusals", JsonArray.of())
-                .put("erasure", JsonObject.of("wholeCard", false, "holders", JsonArray.of("clinic", "hospital-a"), "receipts", JsonArray.of(receipts)));
+                .put(
+                        "erasure",
+                        JsonObject.of(
+                                "wholeCard",
+                                false,
+                                "holders",
+                                JsonArray.of("clinic", "hospital-a"),
+                                "receipts",
+                                JsonArray.of(receipts)));
     }
 
     private static void tell(JsonObject report) {
@@ -143,12 +164,20 @@ class ErasureCommandTest {
 
     private static String erasure(int exit, String command) {
         String line = "erasure %s --as clinic --url http://127.0.0.1:%d --dir".formatted(command, service.port());
-        return says(exit, Stream.concat(Stream.of(line.split(" ")), Stream.of(root.resolve("data").toString())).toArray(String[]::new));
+        return says(
+                exit,
+                Stream.concat(
+                                Stream.of(line.split(" ")),
+                                Stream.of(root.resolve("data").toString()))
+                        .toArray(String[]::new));
     }
 
     private static String says(int exit, String... words) {
         StringWriter said = new StringWriter();
-        int actual = CountersignMain.commandLine().setOut(new PrintWriter(said)).setErr(new PrintWriter(said)).execute(words);
+        int actual = CountersignMain.commandLine()
+                .setOut(new PrintWriter(said))
+                .setErr(new PrintWriter(said))
+                .execute(words);
         assertThat(actual).as(said.toString()).isEqualTo(exit);
         return said.toString();
     }
