@@ -12,8 +12,8 @@ import java.nio.file.Path;
  * {@code submissions.jsonl}, {@code streams/N.jsonl}, {@code lanes/N.jsonl} with the ledger's transactions as it gives
  * them, {@code outcomes/N.jsonl} with the values of the topic, and {@code outcomes/N-before-loss.jsonl} if Kafka was
  * lost, {@code losses.jsonl} with what was lost so far, {@code histories/ORGANIZATION-COPY.jsonl},
- * {@code written.jsonl} with texts on the cards of patients with wishes, {@code sights.jsonl} with all that each copy of
- * each service shows of these cards,
+ * {@code written.jsonl} with texts on the cards of patients with wishes, {@code sights.jsonl} with all that each copy
+ * of each service shows of these cards,
  * {@code consortium.json}, and of a ledger whose chain can be proven also {@code pack.zip}.
  */
 public record EvidenceFolder(Path directory) {

@@ -64,7 +64,8 @@ final class Remains {
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:file:%s?mode=ro".formatted(view));
                 PreparedStatement query = connection.prepareStatement(
                         "SELECT section_key FROM section_keys WHERE card = ?1 AND section = 'medical'"
-                                + " UNION SELECT index_key FROM section_keys WHERE card = ?1 AND section = 'medical'")) {
+                                + " UNION SELECT index_key FROM section_keys"
+                                + " WHERE card = ?1 AND section = 'medical'")) {
             query.setString(1, card.id());
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A consortium's first ten years, by the commands of docs/amendments.md and docs/erasure.md. Every program is a process of its own, and two
- * organizations submit changes all the time.
+ * A consortium's first ten years, by the commands of docs/amendments.md and docs/erasure.md. Every program is a
+ * process of its own, and two organizations submit changes all the time.
  */
 @Tag("campaign")
 class TenYearsIT {

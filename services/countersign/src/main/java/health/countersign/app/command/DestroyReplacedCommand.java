@@ -89,7 +89,7 @@ final class DestroyReplacedCommand implements Callable<Integer> {
         return Exit.OK;
     }
 
-    /** Only keys that an earlier version names: nothing is encrypted to others, and an amendment may still bring them. */
+    /** Only keys that an earlier version names: nothing is encrypted to others, and an amendment may bring them. */
     private List<PublicKey> replaced(Epoch latest, List<PublicKey> here, Path directory) {
         PublicKey current = wrappingKey(latest)
                 .filter(here::contains)

@@ -316,7 +316,8 @@ class AmendingTest {
     private void status(String organization, int laneVersion, int oldestUndecided) {
         service.instead.put("/v1/consortium/status", """
                 {"organization": "%s", "lanes": [{"version": 3}, {"version": %d}], "waiting": [{"since": %d}],
-                 "members": [{"id": "clinic", "keysSince": 1000}]}""".formatted(organization, laneVersion, oldestUndecided));
+                 "members": [{"id": "clinic", "keysSince": 1000}]}
+                """.formatted(organization, laneVersion, oldestUndecided));
     }
 
     private void first() {
