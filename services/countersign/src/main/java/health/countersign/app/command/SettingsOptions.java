@@ -18,8 +18,8 @@ final class SettingsOptions {
             names = "--port",
             paramLabel = "PORT",
             description = "Port of the first service in DIR. Other services use the ports after it. "
-                    + "Notification services use ports 100 higher, and management ports are 1000 higher; with more than "
-                    + "100 organizations 500 and 2000 (default: "
+                    + "Notification services use ports 100 higher, and management ports are 1000 higher; with more "
+                    + "than 100 organizations 500 and 2000 (default: "
                     + ProgramPorts.USUAL + ").")
     private int port = ProgramPorts.USUAL;
 
