@@ -14,6 +14,7 @@ public final class Epoch {
     private final Optional<Amendment> amendment;
     private final List<OrganizationId> members;
     private final Parties founders;
+    private final Digest hash;
 
     private Epoch(
             ConsortiumDocument document,
@@ -21,6 +22,7 @@ public final class Epoch {
             List<Epoch> earlier,
             Optional<Amendment> amendment) {
         this.document = document;
+        this.hash = document.hash();
         this.chain = chain;
         this.earlier = List.copyOf(earlier);
         this.amendment = amendment;
@@ -45,6 +47,11 @@ public final class Epoch {
 
     public ConsortiumDocument document() {
         return document;
+    }
+
+    /** That of its document, which takes milliseconds where there are hundreds of members. */
+    public Digest hash() {
+        return hash;
     }
 
     public long version() {

@@ -36,12 +36,12 @@ public final class Ballots {
     public Ballots(Epoch first, SignatureVerifier verifier) {
         this.first = first;
         this.verifier = verifier;
-        byDocument.put(first.document().hash(), first);
+        byDocument.put(first.hash(), first);
     }
 
     /** The ledger holds these epochs, whatever the topic says. */
     public synchronized void know(Epoch latest) {
-        latest.all().forEach(epoch -> byDocument.put(epoch.document().hash(), epoch));
+        latest.all().forEach(epoch -> byDocument.put(epoch.hash(), epoch));
     }
 
     /** Hears an event of the topic, in its order. */
@@ -115,7 +115,7 @@ public final class Ballots {
 
     /** The amendments that could follow an epoch, in the order in which they were first heard. */
     public synchronized List<Ballot> after(Epoch epoch) {
-        Optional<Digest> hash = Optional.of(epoch.document().hash());
+        Optional<Digest> hash = Optional.of(epoch.hash());
         return ballots.values().stream()
                 .filter(ballot -> ballot.amendment().document().previous().equals(hash))
                 .toList();

@@ -2,6 +2,7 @@ package health.countersign.ledger;
 
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Consortium;
+import health.countersign.domain.Digest;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.Organization;
 import health.countersign.domain.SignatureVerifier;
@@ -15,6 +16,8 @@ import java.nio.file.StandardCopyOption;
 /** The file that every organization and every auditor starts from: document, lanes and all members' signatures. */
 public final class ConsortiumFile {
     private static final JsonLimits LIMITS = JsonLimits.ofBytes(4_000_000);
+    /** Where all organizations run in one process, each of them reads the same bytes. */
+    private static final Bounded<Digest, Consortium> VERIFIED = new Bounded<>(2);
 
     private ConsortiumFile() {}
 
@@ -33,6 +36,15 @@ public final class ConsortiumFile {
      * @throws MalformedException if anything of that fails
      */
     public static Consortium of(byte[] json, SignatureVerifier verifier) {
+        if (!(verifier instanceof Ed25519)) {
+            return verified(json, verifier);
+        }
+        synchronized (ConsortiumFile.class) { // who comes meanwhile waits, instead of doing the same
+            return VERIFIED.get(Digest.of(json), unknown -> verified(json, verifier));
+        }
+    }
+
+    private static Consortium verified(byte[] json, SignatureVerifier verifier) {
         Consortium consortium = Consortium.of(StrictJson.read(json, LIMITS));
         for (Organization organization : consortium.document().organizations()) {
             if (!PublicKeys.areValid(organization.keys())) {

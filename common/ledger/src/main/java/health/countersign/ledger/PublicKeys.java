@@ -5,6 +5,8 @@ import health.countersign.domain.PublicKey;
 
 /** Full validation of Ed25519 public keys, once, where a key is enrolled (ledger and verifiers then agree on it). */
 public final class PublicKeys {
+    private static final Bounded<PublicKey, Boolean> VALID = new Bounded<>(4_096);
+
     private PublicKeys() {}
 
     /** Whether all three keys with which an organization signs are valid. */
@@ -14,6 +16,6 @@ public final class PublicKeys {
 
     /** Whether it is the canonical encoding of a point of the curve that generates the prime-order group. */
     public static boolean isValid(PublicKey key) {
-        return org.bouncycastle.math.ec.rfc8032.Ed25519.validatePublicKeyFull(key.bytes(), 0);
+        return VALID.get(key, same -> org.bouncycastle.math.ec.rfc8032.Ed25519.validatePublicKeyFull(key.bytes(), 0));
     }
 }
