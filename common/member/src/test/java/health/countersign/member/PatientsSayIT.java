@@ -23,6 +23,8 @@ class PatientsSayIT extends Ward {
     @BeforeAll
     void makeTheFirstAmendment() throws Exception {
         amend();
+        laptop.stop(OUTSIDE);
+        laptop.start(OUTSIDE); // a service knows those that were started before it
     }
 
     @Test
@@ -49,9 +51,12 @@ class PatientsSayIT extends Ward {
 
     @Test
     void nothingOfATransactionStandsIfOthersRefuseOneEntry() throws Exception {
-        JsonObject beforeBirth = observation("never-2", "never-1").put("effectiveDateTime", "1950-01-01");
+        JsonObject patient = patient("never-1")
+                .put("identifier", JsonArray.of(JsonObject.of("system", "urn:oid:1.2", "value", "7")));
+        JsonObject foreign = observation("never-2", "never-1");
+        foreign.getJsonObject("subject").put("identifier", JsonObject.of("system", "urn:oid:1.2", "value", "8"));
 
-        HttpResponse<Buffer> answer = transaction(patient("never-1"), beforeBirth);
+        HttpResponse<Buffer> answer = transaction(patient, foreign);
 
         assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(422);
         assertThat(answer.bodyAsString()).contains("Bundle.entry[1]");

@@ -297,7 +297,8 @@ public final class Village implements AutoCloseable {
         return entry("Consent", "c1", """
                 "status":"%s","patient":{"reference":"Patient/p1"},"scope":{"text":"x"},"category":[{"text":"x"}],
                 "policyRule":{"text":"x"},"provision":{"type":"permit","actor":[{"role":{"text":"x"},
-                "reference":{"identifier":{"system":"%s","value":"%s"}}}]}""".formatted(status, MemberReference.SYSTEM, reader));
+                "reference":{"identifier":{"system":"%s","value":"%s"}}}]}
+                """.formatted(status, MemberReference.SYSTEM, reader));
     }
 
     public static Content.Entry entry(String type, String id, String fields) {

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 
 /**
  * Who hears of a change: a member that is a party of its card and reads the section, is named by its policy or is its
- * author; of a handover, all parties before and after; a reader by consent that the change names; whoever must approve an erasure. Nobody else, whatever they ask for. Lives on one context.
+ * author; of a handover, all parties before and after; a reader by consent that the change names; whoever must approve
+ * an erasure. Nobody else, whatever they ask for. Lives on one context.
  */
 final class Entitlement {
     private final Supplier<Epoch> inForce;

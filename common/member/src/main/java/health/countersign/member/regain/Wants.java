@@ -38,6 +38,7 @@ final class Wants {
     private List<Missing> candidates = List.of();
     private Optional<ChangeId> last = Optional.empty();
     private long look;
+    private long version = 1;
 
     Wants(MemberIdentity self) {
         this.self = self;
@@ -47,6 +48,10 @@ final class Wants {
     synchronized List<KeyRequest> next(Session session) {
         look++;
         Epoch epoch = self.epoch();
+        if (epoch.version() > version) {
+            version = epoch.version();
+            asked.clear(); // nobody answers a request of an earlier version
+        }
         Optional<OrganizationKeys> own = self.keys(epoch);
         if (own.isEmpty()) {
             return List.of();

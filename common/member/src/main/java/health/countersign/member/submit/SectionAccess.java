@@ -30,8 +30,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the keys under which a change is encrypted. A section gets a new key with its first change after its readers or their keys have changed: so who has left, or has stolen a key, reads nothing later, and who has come nothing
- * earlier. So it does after its keys were opened to somebody who has left since, and after an erasure.
+ * Finds the keys under which a change is encrypted. A section gets a new key with its first change after its readers or
+ * their keys have changed: so who has left, or has stolen a key, reads nothing later, and who has come nothing earlier.
+ * So it does after its keys were opened to somebody who has left since, and after an erasure.
  */
 final class SectionAccess {
     private final Session session;

@@ -202,8 +202,7 @@ paths:
         the reason, which the patient and all parties see. The card can be read here when that is committed.
 
         Only for organizations that read the section `medical`, and after the consortium's first amendment (else 422,
-        `amendment-missing`). 502 means that no party's service answered. Services call each other here with the scope
-        `emergencies:write`.
+        `amendment-missing`). Services call each other here with the scope `emergencies:write`.
       security: [{token: ["cards:read"]}]
       requestBody:
         required: true
@@ -227,6 +226,9 @@ paths:
                   card: {$ref: "#/components/schemas/CardId"}
                   change: {$ref: "#/components/schemas/ChangeId"}
                   until: {type: string, format: date-time}
+        "502":
+          description: "`no-answer`: no party's service has opened the card."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
