@@ -170,7 +170,9 @@ public final class Verify {
         changes.forEach(shown -> shown.change.erases().forEach(section -> latest.put(section, shown.change)));
         for (CardChange shown : changes) {
             Change erasure = latest.get(shown.change.section());
-            if (erasure != null && shown.change.erases().isEmpty() && (erasure.erasesCard() || !shown.change.needs(erasure.id))) {
+            if (erasure != null
+                    && shown.change.erases().isEmpty()
+                    && (erasure.erasesCard() || !shown.change.needs(erasure.id))) {
                 shown.erasedBy = erasure.id;
             }
         }
@@ -598,7 +600,9 @@ public final class Verify {
             require(!partners.isEmpty() && members.keySet().containsAll(partners.keySet()), "partners of members");
             partners.forEach((member, listed) -> {
                 Set<String> others = names(listed, "an organization");
-                require(!others.isEmpty() && !others.contains(member) && members.keySet().containsAll(others), "other members as partners");
+                require(
+                        !others.isEmpty() && !others.contains(member) && members.keySet().containsAll(others),
+                        "other members as partners");
             });
         }
 
@@ -780,7 +784,8 @@ public final class Verify {
                     "the same members, or fewer");
             require(Objects.equals(ledger, before.ledger), "the same validators");
             require(
-                    document.members.size() < old.members.size() || (keeps(old, "sections") && keeps(old, "seal") && keeps(old, "partners")),
+                    document.members.size() < old.members.size()
+                            || (keeps(old, "sections") && keeps(old, "seal") && keeps(old, "partners")),
                     "the same terms");
         }
 
@@ -1186,7 +1191,9 @@ public final class Verify {
             for (int place = 0; place < run.size(); place++) {
                 Change change = run.get(place);
                 String fault = batch.run(first) == 0 ? "group" : change.fault(this);
-                if (fault == null && !batch.numbers.isEmpty() && !batch.numbers.get(first + place).equals(due(change))) {
+                if (fault == null
+                        && !batch.numbers.isEmpty()
+                        && !batch.numbers.get(first + place).equals(due(change))) {
                     fault = "numbers";
                 }
                 if (fault != null) {
@@ -1280,7 +1287,10 @@ public final class Verify {
             List<?> group = head.group();
             for (int place = 0; place < group.size(); place++) {
                 Change change = first + place < changes.size() ? changes.get(first + place) : null;
-                if (change == null || !change.group().equals(group) || !change.card().equals(head.card()) || !change.author().equals(head.author())
+                if (change == null
+                        || !change.group().equals(group)
+                        || !change.card().equals(head.card())
+                        || !change.author().equals(head.author())
                         || !group.get(place).equals(change.header.get("commitment"))) {
                     return 0;
                 }
@@ -1701,8 +1711,9 @@ public final class Verify {
             if (header.containsKey("group")) {
                 List<?> group = list(header.get("group"));
                 group.forEach(each -> hex(each, 32));
-                require(group.size() >= 2 && group.size() <= 8 && new HashSet<>(group).size() == group.size() && group.contains(header.get("commitment")),
-                        "a group of 2 to 8 changes, this one among them");
+                require(group.size() >= 2 && group.size() <= 8, "a group of 2 to 8 changes");
+                require(new HashSet<>(group).size() == group.size(), "each change of a group once");
+                require(group.contains(header.get("commitment")), "a change that is one of its group");
             }
             if (header.containsKey("erasure")) {
                 Map<String, Object> erasure = fields(header.get("erasure"), "card", "others");
@@ -1789,7 +1800,8 @@ public final class Verify {
 
         /** Whether it is an erasure that names a holder who is no party. */
         private boolean namesOther(String organization) {
-            return header.containsKey("erasure") && list(object(header.get("erasure")).get("others")).contains(organization);
+            return header.containsKey("erasure")
+                    && list(object(header.get("erasure")).get("others")).contains(organization);
         }
 
         boolean needs(String change) {
@@ -1843,7 +1855,8 @@ public final class Verify {
         private boolean hasAgreedForm(List<?> forms) {
             return (!header.containsKey("readers") || forms.contains("consent"))
                     && (group().isEmpty() || forms.contains("groups"))
-                    && (erases().isEmpty() || (forms.contains("erasure") && erasesCard() == section().equals("identity")));
+                    && (erases().isEmpty()
+                            || (forms.contains("erasure") && erasesCard() == section().equals("identity")));
         }
 
         private String continuityFault(Lane lane) {
@@ -1900,7 +1913,8 @@ public final class Verify {
             if (!erases().isEmpty()) {
                 List<String> holders = epoch.document.members.keySet().stream()
                         .filter(id -> !id.equals(author()))
-                        .filter(id -> namesOther(id) || (includes(id, epoch) && (erasesCard() || epoch.document.reads(id, section()))))
+                        .filter(id -> namesOther(id)
+                                || (includes(id, epoch) && (erasesCard() || epoch.document.reads(id, section()))))
                         .toList();
                 return !holders.isEmpty() && approving.containsAll(holders);
             }
@@ -2921,7 +2935,9 @@ public final class Verify {
             Map.entry("section-keys", "no change has created the keys of the section"),
             Map.entry("amendment", "the amendment does not follow the document in force, or too few signed it"),
             Map.entry("numbers", "the changes do not have the next numbers of their cards"),
-            Map.entry("form", "the change has a form that the consortium has not switched on, or that does not fit its section"),
+            Map.entry(
+                    "form",
+                    "the change has a form that the consortium has not switched on, or that does not fit its section"),
             Map.entry("group", "the changes of its group do not all stand, side by side and in their order"),
             Map.entry("epoch-early", "the lane enters a version that lane 0 has not entered"),
             Map.entry("unknown-form", "the transaction has a form that only a later version of this program reads"),

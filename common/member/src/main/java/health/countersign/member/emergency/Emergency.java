@@ -42,7 +42,7 @@ public record Emergency(OrganizationId reader, String reason, Instant since) {
         return JsonObject.of("card", card.value(), "change", change.hex(), "until", until.toString());
     }
 
-    /** @param patient the id of the Patient on the card */
+    /** The change that writes its Consent, for the Patient that has this id on the card. */
     public Submission submission(CardId card, String patient) {
         String id = UUID.randomUUID().toString();
         Content.Entry entry = new Content.Entry(Permit.TYPE, id, Bytes.of(CanonicalJson.bytes(consent(id, patient))));

@@ -8,7 +8,6 @@ import health.countersign.domain.ContentReference;
 import health.countersign.domain.Digest;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.Form;
 import health.countersign.domain.Header;
 import health.countersign.domain.Nonce;
 import health.countersign.domain.OrganizationId;
@@ -141,9 +140,7 @@ public final class Author {
         Set<String> facts = Set.copyOf(draft.content().facts());
         Set<ChangeId> requires = dependencies.requires(complete);
         dependencies.requireBasesTouched(facts);
-        List<OrganizationId> readers = epoch.allows(Form.CONSENT)
-                ? dependencies.readers(epoch, parties, clock.instant(), requires)
-                : List.of();
+        List<OrganizationId> readers = dependencies.readers(epoch, parties, clock.instant(), requires);
         KeyWrapper wrapper = new KeyWrapper(epoch.document().version(), self.id(), own.approval());
         SectionAccess sections = new SectionAccess(session, epoch, wrapper, card);
         Access access = sections.to(submission.section(), parties, readers);

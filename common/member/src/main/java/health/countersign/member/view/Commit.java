@@ -27,7 +27,7 @@ public final class Commit {
         this.session = session;
     }
 
-    /** @param now by which consents have begun or ended */
+    /** Applies it; consents have begun or ended by this time. */
     public void apply(CommittedChange change, Instant now) {
         Proposal proposal = change.evidence().proposal();
         Header header = proposal.header();
