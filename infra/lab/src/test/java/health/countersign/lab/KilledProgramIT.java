@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,17 +59,13 @@ class KilledProgramIT {
         String cardBefore;
         try (LaptopChild program = LaptopChild.start(files, output);
                 Visit visit = new Visit(files)) {
-            assertThat(visit.listenAsAuthors().version().version())
-                    .as("the first start amends")
-                    .isEqualTo(2);
+            requireAmended(visit);
             ChangeStream stream = follow(files, visit, "start", before);
             killedCard = openAndCommit(visit.clients());
             // The stream may tell of a commit before this organization's view has it.
             cardBefore = await().atMost(PATIENCE)
                     .until(() -> card(visit.clients(), killedCard), card -> !card.contains("\"unconfirmed\":[{"));
-            for (int card = 0; card < CARDS; card++) {
-                load(visit.clients());
-            }
+            IntStream.range(0, CARDS).forEach(card -> load(visit.clients()));
             await().atMost(PATIENCE).until(() -> before.committed().size() >= COMMITTED_BEFORE);
             stream.close();
             program.kill();
@@ -209,5 +206,10 @@ class KilledProgramIT {
             both.addAll(committed());
             return both;
         }
+    }
+
+    /** The first start makes the first amendment. */
+    private static void requireAmended(Visit visit) throws Exception {
+        assertThat(visit.listenAsAuthors().version().version()).isEqualTo(2);
     }
 }

@@ -6,6 +6,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.store.Changes;
+import health.countersign.member.store.MissingContents;
 import health.countersign.member.store.PartialCards;
 import health.countersign.member.store.PartialCards.Why;
 import health.countersign.member.store.Session;
@@ -42,6 +43,9 @@ public final class ConsentReading {
         if (!consents.permitted(now).containsKey(self.id()) && !(named && consents.isIncomplete())) {
             partial.add(card, Why.READER_ONLY);
             partial.add(card, Why.NO_LONGER_READER);
+            // Nobody gives these any more.
+            MissingContents missing = new MissingContents(session);
+            missing.of(card).forEach(each -> missing.remove(each.change()));
         } else if (!before.equals(List.of(Why.READER_ONLY))) {
             before.forEach(why -> partial.remove(card, why));
             partial.add(card, Why.READER_ONLY);

@@ -99,8 +99,10 @@ public final class Consents {
                 && !header.bringsKeys()
                 && !new CardReaders(session).of(card).isEmpty()) {
             new SectionKeyTable(session)
-                    .find(card, header.section(), header.content().key())
-                    .ifPresent(keys -> outsiders.addAll(new Heritage(self, session, card).reached(keys.change())));
+                    .find(card, header.section(), header.content().key()).stream()
+                            .flatMap(keys -> new Heritage(self, session, card).reached(keys.change()).stream())
+                            .filter(organization -> self.document().reads(organization, header.section()))
+                            .forEach(outsiders::add);
         }
         outsiders.removeIf(organization -> self.epoch().names(header.parties(), organization)
                 || self.document().organization(organization).isEmpty());

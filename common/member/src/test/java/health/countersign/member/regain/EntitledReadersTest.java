@@ -195,6 +195,24 @@ class EntitledReadersTest {
     }
 
     @Test
+    void aKeyStaysWhenAPartyLeavesThatNeverReadItsSection() {
+        handOver(false, "billing-office", "clinic", AUTHOR, "hospital-b");
+
+        ProposalSubmitted later = sign(AUTHOR, "later");
+
+        assertThat(later.wraps()).isEmpty();
+        assertThat(village.deliver(later).values()).hasSize(3).allMatch(Answer.Approval.class::isInstance);
+    }
+
+    @Test
+    void aReaderAsksForNothingAnyMoreWhenItsConsentHasEnded() {
+        consent("active");
+        consent("inactive");
+
+        assertThat(flags(LAB)).containsOnly("reader-only", "no-longer-reader");
+    }
+
+    @Test
     void aConsentOpensTheCardWithItsHistoryAndItsEndClosesAllThatFollows() {
         assertThat(consent("active").values()).hasSize(4).allMatch(Answer.Approval.class::isInstance);
         regain();
