@@ -201,7 +201,10 @@ public final class Proposals {
                 change.hex());
         if (ended == 1) {
             new Touches(session).removePending(change);
-            new Outbox(session).remove(change);
+            // What is withdrawn is never sent again: others could approve it. The rest stays in the outbox for a while.
+            if (new Answers(session).own(change).isPresent()) {
+                new Outbox(session).remove(change);
+            }
         }
         return change;
     }

@@ -14,10 +14,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /** What this organization signed and the ledger does not have for certain: proposals, answers, and words on batches. */
 public final class Signed {
+    private static final Set<String> ENDED =
+            Set.of(ProposalState.COMMITTED.wire(), ProposalState.REJECTED.wire(), ProposalState.EXPIRED.wire());
+
     private final Session session;
 
     public Signed(Session session) {
@@ -30,7 +34,7 @@ public final class Signed {
      * @param topic where it is said
      * @param card whose it is, if it is a proposal
      * @param id the change, or the message of the batch
-     * @param settled needs no repetition unless the log loses its end: the ledger has the change, or it is withdrawn
+     * @param settled needs no repetition unless the log loses its end: the change has ended
      */
     public record Word(Topic topic, int lane, Optional<CardId> card, String id, boolean settled) {}
 
@@ -58,7 +62,7 @@ public final class Signed {
                         row.getInt(1),
                         Optional.of(new CardId(row.getString(2))),
                         row.getString(3),
-                        ProposalState.COMMITTED.wire().equals(row.getString(4)))));
+                        row.getString(4) != null && ENDED.contains(row.getString(4)))));
         words.addAll(session.list(
                 "SELECT p.card, p.change_id FROM proposals p JOIN signed_proposals s ON s.ord = p.ord"
                         + " WHERE p.ord IN (SELECT ord FROM pending_touches) AND p.state IN ('pending', 'endorsed')"

@@ -28,8 +28,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Says again, byte for byte, what this organization signed and nobody has decided: the log may have lost what it
  * confirmed, or somebody what he heard. At the start, and where the log lost its end, it says everything at once, also
- * what was committed lately: without it nobody could read the content who has not yet. Else each word has its turn, and
- * of several copies of a service the one speaks that has the lane.
+ * what ended lately: without a committed proposal nobody could read its content who has not yet, and one that was
+ * rejected or has expired makes the validator say so again. Else each word has its turn, and of several copies of a
+ * service the one speaks that has the lane.
  */
 public final class Reminder {
     private static final long LOOK_MILLIS = 5_000;
@@ -140,11 +141,11 @@ public final class Reminder {
 
     /** Not while brokers are away: nobody knows yet what they have lost. */
     private Future<Void> forget(List<Word> words) {
-        List<Word> committed = words.stream().filter(Word::settled).toList();
-        return committed.isEmpty()
+        List<Word> ended = words.stream().filter(Word::settled).toList();
+        return ended.isEmpty()
                 ? Future.succeededFuture()
                 : log.available()
-                        .map(v -> settled.look(committed))
+                        .map(v -> settled.look(ended))
                         .compose(old -> old.isEmpty() ? Future.succeededFuture() : remove(old));
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** How long what the ledger has is kept: brokers may have confirmed it and not have written it to their disks yet. */
+/** How long what has ended is kept: brokers may have confirmed it and not have written it to their disks yet. */
 final class Settled {
     /** So many looks, at brokers that are there, are much more time than they take. */
     static final int LOOKS = 24;
@@ -14,9 +14,9 @@ final class Settled {
     private final Map<Word, Integer> looks = new HashMap<>();
 
     /** Sees once more what is kept; these need not be kept any longer. */
-    List<Word> look(List<Word> committed) {
-        looks.keySet().retainAll(Set.copyOf(committed));
-        return committed.stream()
+    List<Word> look(List<Word> ended) {
+        looks.keySet().retainAll(Set.copyOf(ended));
+        return ended.stream()
                 .filter(word -> looks.merge(word, 1, Integer::sum) > LOOKS)
                 .toList();
     }
