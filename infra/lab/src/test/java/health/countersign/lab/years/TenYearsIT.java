@@ -192,7 +192,7 @@ class TenYearsIT {
         Office expelled = valley.office("practice");
         String later = ward.observe(withoutHistory);
         // Who has applied the next epoch has applied all that came before it.
-        valley.amend("ward", "--policy medical=any(role:medical)", "hospice", "lab");
+        valley.amend("ward", "--policy medical=any(role:medical)", "hospice");
         valley.awaitVersion("practice");
         assertThat(expelled.get(withoutHistory.path()).body())
                 .contains(withoutHistory.patient())
