@@ -30,6 +30,20 @@
       <artifactId>countersign-lab</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Nothing of it is used: a fault run is not tried twice, so it has the processors before these tests. -->
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-faults</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The tests that run here. -->
     <dependency>
       <groupId>health.countersign</groupId>
