@@ -33,6 +33,7 @@
     <module>services/insurance</module>
     <module>services/validator</module>
     <module>services/notification</module>
+    <module>services/gateway</module>
     <module>infra/embedded</module>
     <module>infra/integration-services</module>
     <module>infra/bigchaindb</module>
@@ -252,6 +253,11 @@
           <artifactId>countersign-notification</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>health.countersign</groupId>
+          <artifactId>countersign-gateway</artifactId>
+          <version>${project.version}</version>
         </dependency>
         <dependency>
           <groupId>health.countersign</groupId>

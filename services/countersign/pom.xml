@@ -44,6 +44,10 @@
       <artifactId>countersign-notification</artifactId>
     </dependency>
     <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-gateway</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web-client</artifactId>
     </dependency>

@@ -109,10 +109,10 @@ final class Rules {
             "the driver is old and lenient: it is wrapped once, strictly, and the rest knows a Ledger");
 
     static final ArchRule JDBC_STAYS = only(
-            Set.of("member"),
+            Set.of("member", "gateway.journal"),
             "java.sql..",
             "com.zaxxer.hikari..",
-            "a view can be rebuilt from the ledger, so only what rebuilds it may touch its tables");
+            "only what rebuilds a view may touch its tables, and only what encrypts the journal may touch the journal's");
 
     static final ArchRule HAPI_STAYS = only(
             Set.of("hapi"),
@@ -177,7 +177,8 @@ final class Rules {
 
     private static LayeredArchitecture modules() {
         LayeredArchitecture layers = layeredArchitecture().consideringOnlyDependenciesInLayers();
-        for (String module : Set.of("domain", "json", "fhir", "hapi", "ledger", "platform", "member", "medical")) {
+        for (String module :
+                Set.of("domain", "json", "fhir", "hapi", "ledger", "platform", "member", "medical", "gateway")) {
             layers = layers.optionalLayer(module).definedBy(in(module));
         }
         for (String module :
@@ -215,6 +216,8 @@ final class Rules {
                 .mayOnlyAccessLayers(common)
                 .whereLayer("notification")
                 .mayOnlyAccessLayers(common)
+                .whereLayer("gateway")
+                .mayOnlyAccessLayers("domain", "json", "fhir", "platform")
                 .whereLayer("embedded")
                 .mayOnlyAccessLayers("domain", "json", "ledger")
                 .whereLayer("kafka")

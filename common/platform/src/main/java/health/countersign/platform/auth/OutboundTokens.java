@@ -22,6 +22,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -31,7 +32,8 @@ public final class OutboundTokens {
     private static final JsonLimits LIMITS = JsonLimits.ofBytes(64 * 1024);
 
     private final Vertx vertx;
-    private final Contacts contacts;
+    private final Optional<Contacts> contacts;
+    private final OrganizationId self;
     private final OutboundSettings settings;
     private final InstantSource clock;
     private final String scope;
@@ -47,17 +49,40 @@ public final class OutboundTokens {
 
     /** @param scope that every token has */
     public OutboundTokens(Vertx vertx, Outbound outbound, String scope) {
+        this(
+                vertx,
+                outbound.settings(),
+                Optional.of(outbound.contacts()),
+                outbound.contacts().self(),
+                outbound.clock(),
+                scope);
+    }
+
+    /** For a program that does not follow amendments, and calls the service of its own organization only. */
+    public OutboundTokens(
+            Vertx vertx, OutboundSettings settings, OrganizationId self, InstantSource clock, String scope) {
+        this(vertx, settings, Optional.empty(), self, clock, scope);
+    }
+
+    private OutboundTokens(
+            Vertx vertx,
+            OutboundSettings settings,
+            Optional<Contacts> contacts,
+            OrganizationId self,
+            InstantSource clock,
+            String scope) {
         this.vertx = vertx;
-        this.contacts = outbound.contacts();
-        this.settings = outbound.settings();
-        this.clock = outbound.clock();
+        this.contacts = contacts;
+        this.self = self;
+        this.settings = settings;
+        this.clock = clock;
         this.scope = scope;
         this.client = new BoundedClient(vertx, settings.timeout(), LIMITS.bytes());
     }
 
     /** A token for the service of this organization; all who ask meanwhile get the same. */
     public Future<String> at(OrganizationId service) {
-        long inForce = contacts.version();
+        long inForce = contacts.map(Contacts::version).orElse(0L);
         if (version != inForce) {
             version = inForce;
             kept.clear(); // the amendment may have brought another key
@@ -72,7 +97,7 @@ public final class OutboundTokens {
     }
 
     /** The service did not accept the token: the next call gets a new one. */
-    void forget(OrganizationId service) {
+    public void forget(OrganizationId service) {
         kept.remove(service);
     }
 
@@ -92,13 +117,14 @@ public final class OutboundTokens {
         if (!Files.exists(local.key())) {
             throw new IOException("no issuer key at " + local.key());
         }
-        OrganizationId self = contacts.self();
         return issuer(local).issue(audience, self, self + "-service", Set.of(scope));
     }
 
     /** Keys that amendments bring are in files beside the first, whose names begin with its name. */
     private LocalIssuer issuer(OutboundSettings.Local local) throws IOException {
-        Set<String> named = contacts.tokenKeys(contacts.self()).map(Map::keySet).orElse(Set.of());
+        Set<String> named = contacts.flatMap(amended -> amended.tokenKeys(self))
+                .map(Map::keySet)
+                .orElse(Set.of());
         for (Path file : named.isEmpty() ? List.<Path>of() : later(local.key())) {
             LocalIssuer issuer = LocalIssuer.at(file, local.issuer(), clock);
             if (named.contains(issuer.keyId())) {

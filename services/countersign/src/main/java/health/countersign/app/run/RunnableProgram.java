@@ -1,6 +1,7 @@
 package health.countersign.app.run;
 
 import health.countersign.billing.BillingMain;
+import health.countersign.gateway.GatewayMain;
 import health.countersign.insurance.InsuranceMain;
 import health.countersign.medical.MedicalMain;
 import health.countersign.notification.NotificationMain;
@@ -13,7 +14,8 @@ public enum RunnableProgram {
     BILLING,
     INSURANCE,
     VALIDATOR,
-    NOTIFICATION;
+    NOTIFICATION,
+    GATEWAY;
 
     /** Starts it; it runs until the process is told to stop. */
     public void start(String... arguments) {
@@ -23,6 +25,7 @@ public enum RunnableProgram {
             case INSURANCE -> InsuranceMain.main(arguments);
             case VALIDATOR -> ValidatorMain.main(arguments);
             case NOTIFICATION -> NotificationMain.main(arguments);
+            case GATEWAY -> GatewayMain.main(arguments);
         }
     }
 

@@ -1,0 +1,92 @@
+package health.countersign.gateway;
+
+import health.countersign.gateway.delivery.Courier;
+import health.countersign.gateway.delivery.Format;
+import health.countersign.gateway.delivery.Intake;
+import health.countersign.gateway.delivery.OwnService;
+import health.countersign.gateway.http.MessagesApi;
+import health.countersign.gateway.journal.Journal;
+import health.countersign.platform.Platform;
+import health.countersign.platform.auth.Authenticator;
+import health.countersign.platform.http.Bearer;
+import health.countersign.platform.http.HttpApi;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.http.HttpServer;
+import io.vertx.ext.web.Router;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Wires the gateway: the journal, the formats, delivery and the API. */
+public final class GatewayVerticle extends VerticleBase {
+    private final GatewaySettings settings;
+    private final Platform platform;
+
+    /** What was started, the latest first. */
+    private final Deque<Supplier<Future<?>>> running = new ArrayDeque<>();
+
+    private HttpServer server;
+
+    public GatewayVerticle(GatewaySettings settings, Platform platform) {
+        this.settings = settings;
+        this.platform = platform;
+    }
+
+    /** Where it serves HTTP, once it is deployed. */
+    public int port() {
+        return server.actualPort();
+    }
+
+    @Override
+    public Future<?> start() {
+        return Authenticator.open(vertx, settings.auth(), platform.clock())
+                .compose(authenticator -> Journal.open(vertx, settings.journal(), platform.clock())
+                        .compose(journal -> start(journal, authenticator)))
+                .recover(failure -> stop().transform(stopped -> Future.failedFuture(failure)));
+    }
+
+    private Future<Void> start(Journal journal, Authenticator authenticator) {
+        running.push(journal::close);
+        OwnService service = new OwnService(
+                vertx,
+                settings.service(),
+                settings.organization(),
+                settings.auth().outbound().orElseThrow(),
+                platform.clock());
+        running.push(service::close);
+        List<Format> formats = new ArrayList<>();
+        Courier courier = new Courier(vertx, journal, formats, service, settings.delivery(), platform);
+        Intake intake = new Intake(vertx, journal, formats, courier);
+        platform.health()
+                .disk(vertx, settings.journal().directory())
+                .observe("service", service::available)
+                .observe("issuers", authenticator::available);
+        Router router = HttpApi.router(vertx, settings.http());
+        router.route("/v1/*").handler(new Bearer(authenticator));
+        new MessagesApi(settings.organization(), journal, intake, service).mount(router);
+        courier.start();
+        running.push(courier::stop);
+        return serve(router);
+    }
+
+    private Future<Void> serve(Router router) {
+        return HttpApi.serve(vertx, router, settings.http()).map(serving -> {
+            server = serving;
+            running.push(() -> HttpApi.stop(serving));
+            return null;
+        });
+    }
+
+    @Override
+    public Future<?> stop() {
+        Future<Void> stopped = Future.succeededFuture();
+        while (!running.isEmpty()) {
+            Supplier<Future<?>> part = running.pop();
+            stopped = stopped.eventually(() -> part.get().mapEmpty());
+        }
+        return stopped;
+    }
+}

@@ -1,0 +1,183 @@
+package health.countersign.gateway.delivery;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.delivery.OwnService.Reply;
+import health.countersign.gateway.journal.State;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Searches, reads and writes at the organization's FHIR server, and says what its answers mean for a message. */
+final class FhirRequests implements FhirServer {
+    private static final int MOST_FOUND = 10_000;
+    private static final int LONGEST_REASON = 200;
+    private static final int LONGEST_REFUSAL = 2_000;
+
+    /** How often a Bundle is sent while others decide: the same bytes wait for the same changes. */
+    private static final int SENDS = 3;
+
+    /** Somebody else was first: the message is worked out anew. */
+    private static final Set<String> OVERTAKEN = Set.of("stale", "under-way", "base-missing");
+
+    private final OwnService service;
+    private final String reason;
+
+    FhirRequests(OwnService service, String reason) {
+        this.service = service;
+        this.reason = shortened(reason.replaceAll("\\p{Cntrl}", " "), LONGEST_REASON);
+    }
+
+    @Override
+    public Future<List<ObjectNode>> search(String type, Map<String, String> parameters) {
+        Map<String, String> all = new TreeMap<>(parameters);
+        all.putIfAbsent("_count", "500");
+        String form = all.entrySet().stream()
+                .map(parameter ->
+                        OwnService.encoded(parameter.getKey()) + "=" + OwnService.encoded(parameter.getValue()))
+                .collect(Collectors.joining("&"));
+        return service.post("/fhir/" + type + "/_search", "application/x-www-form-urlencoded", Buffer.buffer(form))
+                .compose(reply -> pages(type, reply, new ArrayList<>()));
+    }
+
+    private Future<List<ObjectNode>> pages(String type, Reply reply, List<ObjectNode> found) {
+        JsonNode page = successful(reply);
+        page.path("entry").forEach(entry -> {
+            if (!entry.at("/search/mode").asText().equals("outcome")
+                    && entry.get("resource") instanceof ObjectNode resource) {
+                found.add(resource);
+            }
+        });
+        if (found.size() > MOST_FOUND) {
+            throw new UnavailableException("A search for " + type + " finds more than " + MOST_FOUND + " resources.");
+        }
+        // Links begin with the public address, which the gateway may not reach.
+        return page.path("link")
+                .valueStream()
+                .filter(link -> link.path("relation").asText().equals("next"))
+                .map(link -> link.path("url").asText())
+                .findFirst()
+                .map(url -> service.get("/fhir/" + type + url.substring(url.indexOf('?')))
+                        .compose(next -> pages(type, next, found)))
+                .orElseGet(() -> Future.succeededFuture(found));
+    }
+
+    @Override
+    public Future<Optional<ObjectNode>> read(String path) {
+        return service.get("/fhir/" + path)
+                .map(reply -> Set.of(403, 404, 410).contains(reply.status())
+                        ? Optional.empty()
+                        : Optional.of(successful(reply)));
+    }
+
+    private static ObjectNode successful(Reply reply) {
+        if (reply.status() != 200 || !reply.body().has("resourceType")) {
+            throw new UnavailableException(
+                    "The organization's service answered " + reply.status() + ". " + words(reply.body()));
+        }
+        return reply.body();
+    }
+
+    @Override
+    public Future<Outcome> write(ObjectNode bundle) {
+        if (bundle.path("entry").isEmpty()) {
+            return Future.succeededFuture(Outcome.delivered(List.of()));
+        }
+        try {
+            return write(bundle, Buffer.buffer(JSON.writeValueAsBytes(bundle)), SENDS);
+        } catch (IOException e) {
+            return Future.failedFuture(e);
+        }
+    }
+
+    private Future<Outcome> write(ObjectNode bundle, Buffer bytes, int sends) {
+        String path = reason.isEmpty() ? "/fhir" : "/fhir?reason=" + OwnService.encoded(reason);
+        return service.post(path, "application/fhir+json", bytes).compose(reply -> {
+            boolean undecided = reply.status() == 504
+                    || reply.body()
+                            .path("entry")
+                            .valueStream()
+                            .anyMatch(entry -> status(entry.path("response")) == 202);
+            return undecided && sends > 1
+                    ? write(bundle, bytes, sends - 1)
+                    : Future.succeededFuture(outcome(bundle, reply));
+        });
+    }
+
+    private static Outcome outcome(ObjectNode bundle, Reply reply) {
+        if (reply.status() != 200 && reply.body().has("issue") && reply.status() != 404) {
+            return failure(reply.status(), reply.body(), "");
+        }
+        JsonNode entries = successful(reply).path("entry");
+        List<String> written = new ArrayList<>();
+        List<Outcome> failures = new ArrayList<>();
+        for (int i = 0; i < bundle.path("entry").size(); i++) {
+            JsonNode response = entries.path(i).path("response");
+            if (status(response) == 200 || status(response) == 201) {
+                written.add(response.path("location").asText().replaceFirst("^.*/([^/]+/[^/]+/_history/)", "$1"));
+            } else {
+                String type = bundle.path("entry")
+                        .path(i)
+                        .at("/resource/resourceType")
+                        .asText();
+                failures.add(failure(status(response), response.path("outcome"), type + ": "));
+            }
+        }
+        if (failures.isEmpty()) {
+            return Outcome.delivered(written);
+        }
+        State state =
+                failures.stream().anyMatch(failure -> failure.state() == State.REFUSED) ? State.REFUSED : State.WAITING;
+        String reasons = failures.stream()
+                .filter(failure -> failure.state() == state)
+                .map(Outcome::reason)
+                .distinct()
+                .collect(Collectors.joining(" "));
+        return new Outcome(state, shortened(reasons, LONGEST_REFUSAL), written);
+    }
+
+    private static Outcome failure(int status, JsonNode outcome, String about) {
+        if (status == 202) {
+            return Outcome.waits("Other organizations have not decided yet.");
+        }
+        boolean overtaken = outcome.path("issue")
+                .valueStream()
+                .anyMatch(issue ->
+                        OVERTAKEN.contains(issue.at("/details/coding/0/code").asText()));
+        String words = shortened(about + words(outcome), LONGEST_REFUSAL);
+        return status >= 500 || status == 408 || status == 429 || overtaken
+                ? Outcome.waits(words)
+                : Outcome.refused(words);
+    }
+
+    /** An entry without an answer counts as a fault of the server. */
+    private static int status(JsonNode response) {
+        String status = response.path("status").asText();
+        return status.matches("\\d{3}.*") ? Integer.parseInt(status.substring(0, 3)) : 500;
+    }
+
+    private static String words(JsonNode outcome) {
+        return outcome.path("issue")
+                .valueStream()
+                .map(issue -> Stream.of(
+                                issue.at("/details/coding/0/code"),
+                                issue.at("/expression/0"),
+                                issue.path("diagnostics"))
+                        .map(JsonNode::asText)
+                        .filter(text -> !text.isEmpty())
+                        .collect(Collectors.joining(": ")))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String shortened(String text, int longest) {
+        return text.length() > longest ? text.substring(0, longest - 1) + "…" : text;
+    }
+}

@@ -1,0 +1,57 @@
+package health.countersign.gateway.delivery;
+
+import health.countersign.gateway.journal.Arrival;
+import health.countersign.gateway.journal.Journal;
+import health.countersign.gateway.journal.Message;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.Optional;
+
+/** Where messages come in, by whichever way: they are read, kept and only then answered. For the event loop. */
+public final class Intake {
+    private final Vertx vertx;
+    private final Journal journal;
+    private final List<Format> formats;
+    private final Courier courier;
+
+    public Intake(Vertx vertx, Journal journal, List<Format> formats, Courier courier) {
+        this.vertx = vertx;
+        this.journal = journal;
+        this.formats = formats;
+        this.courier = courier;
+    }
+
+    public List<Format> formats() {
+        return List.copyOf(formats);
+    }
+
+    public Optional<Format> format(String name) {
+        return formats.stream().filter(format -> format.name().equals(name)).findFirst();
+    }
+
+    /** Keeps what was sent, and gives the answer for its sender. If the future fails, nothing was kept. */
+    public Future<Buffer> accept(Format format, Buffer sent) {
+        return read(format, sent)
+                .compose(reading -> journal.keep(format.name(), reading.messages())
+                        .onSuccess(kept -> courier.look())
+                        .compose(kept ->
+                                vertx.executeBlocking(() -> reading.answer().apply(kept), false)));
+    }
+
+    /** Reads without keeping. */
+    public Future<Reading> read(Format format, Buffer sent) {
+        return vertx.executeBlocking(() -> format.read(sent), false);
+    }
+
+    /** Queues a message again, perhaps corrected; empty if it is delivered or erased by then. */
+    public Future<Optional<Message>> resend(Message message, Optional<Arrival> correction, String by) {
+        return courier.alone(message.id(), () -> journal.resend(message.id(), correction, by));
+    }
+
+    /** Erases a message, after the try that may be under way. */
+    public Future<Void> erase(Message message) {
+        return courier.alone(message.id(), () -> journal.erase(message));
+    }
+}

@@ -1,0 +1,71 @@
+package health.countersign.gateway.http;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.delivery.OwnService;
+import health.countersign.gateway.journal.Journal;
+import health.countersign.gateway.journal.Message;
+import io.vertx.core.Future;
+import java.util.List;
+
+/** What the API says of messages. */
+final class MessageReports {
+    private static final int MOST_CHANGES = 100;
+
+    private final Journal journal;
+    private final OwnService service;
+
+    MessageReports(Journal journal, OwnService service) {
+        this.journal = journal;
+        this.service = service;
+    }
+
+    Future<ObjectNode> of(Message message) {
+        ObjectNode report = FhirServer.JSON
+                .createObjectNode()
+                .put("id", message.id())
+                .put("place", message.place())
+                .put("format", message.format())
+                .put("state", message.state().word())
+                .put("received", message.received().toString())
+                .put("changed", message.changed().toString())
+                .put("tries", message.tries())
+                .put("erased", message.details().isEmpty());
+        message.details().ifPresent(details -> report.setAll((ObjectNode) FhirServer.JSON.valueToTree(details)));
+        return journal.holding(message).map(earlier -> {
+            earlier.ifPresent(other -> report.put("heldBackBy", other.id()));
+            return report;
+        });
+    }
+
+    Future<ObjectNode> of(List<Message> messages) {
+        List<Future<ObjectNode>> reports = messages.stream().map(this::of).toList();
+        return Future.all(reports).map(all -> {
+            ObjectNode body = FhirServer.JSON.createObjectNode();
+            body.putArray("messages")
+                    .addAll(reports.stream().map(Future::result).toList());
+            return body;
+        });
+    }
+
+    /** The messages with the service's reports of their changes, as far as it answers. */
+    Future<ObjectNode> traced(List<Message> messages, boolean all) {
+        List<String> changes = messages.stream()
+                .flatMap(message -> message.details().stream())
+                .flatMap(details -> details.entries().stream())
+                .map(entry -> entry.substring(entry.lastIndexOf('/') + 1))
+                .distinct()
+                .toList();
+        List<Future<ObjectNode>> traces =
+                changes.stream().limit(MOST_CHANGES).map(service::trace).toList();
+        return Future.join(traces)
+                .transform(asked -> of(messages).map(body -> {
+                    ArrayNode list = body.putArray("changes");
+                    traces.stream()
+                            .filter(Future::succeeded)
+                            .forEach(trace -> trace.result().path("changes").forEach(list::add));
+                    return body.put("complete", all && list.size() >= changes.size());
+                }));
+    }
+}

@@ -1,0 +1,222 @@
+package health.countersign.gateway.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.OrganizationId;
+import health.countersign.gateway.delivery.Format;
+import health.countersign.gateway.delivery.Intake;
+import health.countersign.gateway.delivery.OwnService;
+import health.countersign.gateway.journal.Arrival;
+import health.countersign.gateway.journal.Journal;
+import health.countersign.gateway.journal.JournalException;
+import health.countersign.gateway.journal.Message;
+import health.countersign.gateway.journal.State;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.Answer;
+import health.countersign.platform.http.Bearer;
+import health.countersign.platform.http.JsonBody;
+import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.Problems;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The routes by which the organization's people and programs send, find, correct and erase messages. */
+public final class MessagesApi {
+    private static final String READ = "cards:read";
+    private static final String WRITE = "cards:write";
+    private static final int PAGE = 100;
+    private static final Set<State> NEED_SOMEBODY = Set.of(State.WAITING, State.REFUSED, State.REJECTED);
+
+    private final OrganizationId self;
+    private final Journal journal;
+    private final Intake intake;
+    private final MessageReports reports;
+
+    public MessagesApi(OrganizationId self, Journal journal, Intake intake, OwnService service) {
+        this.self = self;
+        this.journal = journal;
+        this.intake = intake;
+        this.reports = new MessageReports(journal, service);
+    }
+
+    /** The caller, who must be of this organization and have the scope; else 403. */
+    public static Caller own(RoutingContext context, OrganizationId self, String scope) {
+        Caller caller = Bearer.caller(context, scope);
+        if (!caller.organization().equals(self)) {
+            throw Problems.forbidden("Only callers of " + self + " may use this gateway.")
+                    .exception();
+        }
+        return caller;
+    }
+
+    /** After the handler that checks tokens. */
+    public void mount(Router router) {
+        router.post("/v1/messages").handler(context -> answer(context, WRITE, this::send));
+        router.get("/v1/messages").handler(context -> answer(context, READ, this::list));
+        router.get("/v1/messages/:id").handler(context -> answer(context, READ, this::one));
+        router.delete("/v1/messages/:id").handler(context -> answer(context, WRITE, this::erase));
+        router.get("/v1/messages/:id/content").handler(context -> answer(context, READ, this::content));
+        router.post("/v1/messages/:id/resend").handler(context -> answer(context, WRITE, this::resend));
+        router.get("/v1/trace/:anything").handler(context -> answer(context, READ, this::trace));
+    }
+
+    private void answer(RoutingContext context, String scope, Function<RoutingContext, Future<Answer>> route) {
+        own(context, self, scope);
+        route.apply(context)
+                .compose(answer -> answer.send(context))
+                .onFailure(failure -> context.fail(
+                        failure instanceof JournalException
+                                ? Problems.unavailable("The gateway " + failure.getMessage() + ".")
+                                        .exception()
+                                : failure));
+    }
+
+    private Future<Answer> send(RoutingContext context) {
+        Format format = intake.format(context.request().getParam("format", ""))
+                .orElseThrow(() -> Problems.malformed("The parameter 'format' must be one of "
+                                + intake.formats().stream().map(Format::name).toList() + ".")
+                        .exception());
+        return intake.accept(format, Buffer.buffer(JsonBody.bytes(context)))
+                .map(answer -> new Answer(200, Map.of("content-type", format.mediaType()), answer));
+    }
+
+    private Future<Answer> list(RoutingContext context) {
+        String after = context.request().getParam("after", "0");
+        if (!after.matches("\\d{1,18}")) {
+            throw Problems.malformed("'after' must be the place of a message.").exception();
+        }
+        Optional<String> name = Optional.ofNullable(context.request().getParam("number"));
+        Optional<String> states = Optional.ofNullable(context.request().getParam("state"));
+        if (name.isPresent() && states.isPresent()) {
+            throw Problems.malformed("Ask for 'number' or for 'state', not for both.")
+                    .exception();
+        }
+        Future<List<Message>> found = name.isPresent()
+                ? journal.named(name.get(), Long.parseLong(after), PAGE)
+                : journal.list(states.map(MessagesApi::states).orElse(NEED_SOMEBODY), Long.parseLong(after), PAGE);
+        String same = name.map(text -> "&number=" + URLEncoder.encode(text, UTF_8))
+                .or(() -> states.map(text -> "&state=" + text))
+                .orElse("");
+        return found.compose(messages -> reports.of(messages)
+                .map(body -> messages.size() < PAGE
+                        ? json(200, body)
+                        : json(200, body)
+                                .with(
+                                        "link",
+                                        "</v1/messages?after=%d%s>; rel=\"next\""
+                                                .formatted(
+                                                        messages.get(PAGE - 1).place(), same))));
+    }
+
+    private static Set<State> states(String words) {
+        return Stream.of(words.split(",", -1))
+                .map(word -> State.of(word)
+                        .orElseThrow(() -> Problems.malformed("'state' must be a list of "
+                                        + Stream.of(State.values())
+                                                .map(State::word)
+                                                .toList() + ".")
+                                .exception()))
+                .collect(Collectors.toSet());
+    }
+
+    private Future<Answer> one(RoutingContext context) {
+        return message(context).compose(reports::of).map(body -> json(200, body));
+    }
+
+    private Future<Answer> content(RoutingContext context) {
+        boolean original = context.request().getParam("original", "").equals("true");
+        return message(context)
+                .compose(message -> journal.show(
+                                message.id(), original, Bearer.caller(context).subject())
+                        .map(content -> new Answer(
+                                200,
+                                Map.of(
+                                        "content-type",
+                                        intake.format(message.format())
+                                                .map(Format::mediaType)
+                                                .orElse("application/octet-stream")),
+                                content.orElseThrow(
+                                        () -> Problem.of(410, "erased", "Erased", "The message has been erased.")
+                                                .exception()))));
+    }
+
+    private Future<Answer> resend(RoutingContext context) {
+        Buffer body = Buffer.buffer(JsonBody.bytes(context));
+        String by = Bearer.caller(context).subject();
+        return message(context)
+                .compose(message ->
+                        correction(message, body).compose(correction -> intake.resend(message, correction, by)))
+                .map(queued -> queued.orElseThrow(() -> Problem.of(
+                                409,
+                                "message-done",
+                                "Nothing to resend",
+                                "The message is delivered or erased. Send a new one.")
+                        .exception()))
+                .compose(reports::of)
+                .map(report -> json(202, report));
+    }
+
+    /** What was rejected is read again also without a correction: the settings may have changed. */
+    private Future<Optional<Arrival>> correction(Message message, Buffer body) {
+        if (body.length() > 0) {
+            return readable(message, body).map(Optional::of);
+        }
+        if (message.state() != State.REJECTED) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        return journal.content(message)
+                .compose(content -> content.isEmpty()
+                        ? Future.succeededFuture(Optional.empty())
+                        : readable(message, content.get()).map(Optional::of));
+    }
+
+    private Future<Arrival> readable(Message message, Buffer content) {
+        Format format = intake.format(message.format())
+                .orElseThrow(() -> unusable("The gateway's settings no longer have " + message.format() + "."));
+        return intake.read(format, content).map(reading -> {
+            if (reading.messages().size() != 1) {
+                throw unusable("A correction must be one message; this has "
+                        + reading.messages().size() + ".");
+            }
+            Arrival arrival = reading.messages().get(0);
+            if (arrival.rejection().isPresent()) {
+                throw unusable(arrival.rejection().get());
+            }
+            return arrival;
+        });
+    }
+
+    private static RuntimeException unusable(String detail) {
+        return Problem.of(422, "message-rejected", "Message rejected", detail).exception();
+    }
+
+    private Future<Answer> erase(RoutingContext context) {
+        return message(context).compose(intake::erase).map(new Answer(204, Map.of(), Buffer.buffer()));
+    }
+
+    private Future<Answer> trace(RoutingContext context) {
+        return journal.named(context.pathParam("anything").strip(), 0, PAGE)
+                .compose(messages -> reports.traced(messages, messages.size() < PAGE))
+                .map(body -> json(200, body));
+    }
+
+    private Future<Message> message(RoutingContext context) {
+        return journal.find(context.pathParam("id"))
+                .map(found -> found.orElseThrow(() -> Problems.notFound().exception()));
+    }
+
+    private static Answer json(int status, JsonNode body) {
+        return Answer.json(status, Buffer.buffer(body.toString()));
+    }
+}

@@ -1,0 +1,147 @@
+package health.countersign.gateway.journal;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The rows of messages, encrypted on their way in and decrypted on their way out. For one thread at a time. */
+final class MessageTables {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final JournalFile file;
+    private final JournalKey key;
+    private final InstantSource clock;
+
+    MessageTables(JournalFile file, JournalKey key, InstantSource clock) {
+        this.file = file;
+        this.key = key;
+        this.clock = clock;
+    }
+
+    Message keep(String format, Arrival arrival) {
+        String id = key.name("message " + format, arrival.content().getBytes());
+        Optional<Message> known = find(id);
+        if (known.isEmpty()) {
+            file.update(
+                    "INSERT INTO messages (id, format, state, received, changed, due, tries) VALUES (?, ?, ?, ?, 0, 0, 0)",
+                    id,
+                    format,
+                    State.QUEUED.word(),
+                    clock.millis());
+        } else if (known.get().state() == State.REJECTED && arrival.rejection().isEmpty()) {
+            // Other settings, or a later version, take what was rejected. Its place is that of today.
+            erase(known.get());
+            file.update("DELETE FROM messages WHERE id = ?", id);
+            return keep(format, arrival);
+        } else {
+            return known.get();
+        }
+        return fill(find(id).orElseThrow(), arrival, List.of());
+    }
+
+    /** Gives a message its bytes, or corrected ones: the first stay as its original. */
+    Message fill(Message message, Arrival arrival, List<Details.Step> history) {
+        file.update(
+                """
+                INSERT INTO contents (place, content) VALUES (?, ?)
+                ON CONFLICT (place) DO UPDATE SET original = coalesce(original, content), content = excluded.content""",
+                message.place(),
+                key.encrypt("content " + message.id(), arrival.content().getBytes()));
+        Stream.concat(arrival.numbers().stream(), arrival.patients().stream())
+                .forEach(name ->
+                        file.update("INSERT OR IGNORE INTO names VALUES (?, ?)", key.name(name), message.place()));
+        State state = arrival.rejection().isPresent() ? State.REJECTED : State.QUEUED;
+        return save(message, state, Details.of(arrival, history), 0, Duration.ZERO);
+    }
+
+    Message save(Message message, State state, Details details, int tries, Duration pause) {
+        file.update(
+                "UPDATE messages SET state = ?, changed = ?, due = ?, tries = ? WHERE place = ?",
+                state.word(),
+                clock.millis(),
+                pause.isZero() ? 0 : clock.millis() + pause.toMillis(),
+                tries,
+                message.place());
+        describe(message, details);
+        file.update("DELETE FROM holds WHERE place = ?", message.place());
+        if (state.holdsBack()) {
+            details.patients()
+                    .forEach(patient ->
+                            file.update("INSERT INTO holds VALUES (?, ?)", key.name(patient), message.place()));
+        }
+        return find(message.id()).orElseThrow();
+    }
+
+    void describe(Message message, Details details) {
+        try {
+            byte[] encrypted = key.encrypt("details " + message.id(), JSON.writeValueAsBytes(details));
+            file.update("UPDATE messages SET details = ? WHERE place = ?", encrypted, message.place());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Its id stays, so that the same bytes are not delivered again. */
+    void erase(Message message) {
+        for (String table : List.of("contents", "names", "holds")) {
+            file.update("DELETE FROM " + table + " WHERE place = ?", message.place());
+        }
+        State state = message.state().holdsBack() ? State.DISCARDED : message.state();
+        file.update("UPDATE messages SET details = NULL, state = ? WHERE place = ?", state.word(), message.place());
+    }
+
+    Optional<Message> find(String id) {
+        return where("id = ?", id).stream().findFirst();
+    }
+
+    List<Message> named(String name, long after, int most) {
+        return where(
+                "place IN (SELECT place FROM names WHERE name = ? AND place > ?) ORDER BY place LIMIT ?",
+                key.name(name),
+                after,
+                most);
+    }
+
+    Optional<Buffer> content(Message message, boolean original) {
+        String column = original ? "coalesce(original, content)" : "content";
+        return file
+                .query("SELECT " + column + " FROM contents WHERE place = ?", row -> row.getBytes(1), message.place())
+                .stream()
+                .findFirst()
+                .map(stored -> Buffer.buffer(key.decrypt("content " + message.id(), stored)));
+    }
+
+    List<Message> where(String condition, Object... values) {
+        return file.query("SELECT * FROM messages WHERE " + condition, this::message, values);
+    }
+
+    private Message message(ResultSet row) throws SQLException {
+        String id = row.getString("id");
+        return new Message(
+                row.getLong("place"),
+                id,
+                row.getString("format"),
+                State.of(row.getString("state")).orElseThrow(),
+                Instant.ofEpochMilli(row.getLong("received")),
+                Instant.ofEpochMilli(row.getLong("changed")),
+                row.getInt("tries"),
+                Optional.ofNullable(row.getBytes("details")).map(stored -> details(id, stored)));
+    }
+
+    private Details details(String id, byte[] stored) {
+        try {
+            return JSON.readValue(key.decrypt("details " + id, stored), Details.class);
+        } catch (IOException e) {
+            throw new JournalException("the journal was written by a later version", null);
+        }
+    }
+}

@@ -1,0 +1,23 @@
+-- Whatever can tell of a person is encrypted (details, content, original, value) or a keyed hash (id, name, patient).
+CREATE TABLE IF NOT EXISTS messages (
+  place    INTEGER PRIMARY KEY AUTOINCREMENT,
+  id       TEXT NOT NULL UNIQUE,
+  format   TEXT NOT NULL,
+  state    TEXT NOT NULL,
+  received INTEGER NOT NULL,
+  changed  INTEGER NOT NULL,
+  due      INTEGER NOT NULL,
+  tries    INTEGER NOT NULL,
+  details  BLOB
+);
+CREATE INDEX IF NOT EXISTS messages_by_state ON messages (state, place);
+CREATE INDEX IF NOT EXISTS messages_to_erase ON messages (changed) WHERE details IS NOT NULL;
+-- Apart, so that a new state does not write a large message again. The original is there once a message is corrected.
+CREATE TABLE IF NOT EXISTS contents (place INTEGER PRIMARY KEY, content BLOB NOT NULL, original BLOB);
+-- Control numbers and patients, for look-ups.
+CREATE TABLE IF NOT EXISTS names (name TEXT NOT NULL, place INTEGER NOT NULL, PRIMARY KEY (name, place)) WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS names_by_place ON names (place);
+-- The patients of messages that are not done with.
+CREATE TABLE IF NOT EXISTS holds (patient TEXT NOT NULL, place INTEGER NOT NULL, PRIMARY KEY (patient, place)) WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS holds_by_place ON holds (place);
+CREATE TABLE IF NOT EXISTS notes (name TEXT PRIMARY KEY, value BLOB NOT NULL);
