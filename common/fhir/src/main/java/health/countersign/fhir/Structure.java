@@ -2,8 +2,10 @@ package health.countersign.fhir;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The fields that objects of one type may have. It is filled while the table is read, and never changes after. */
 final class Structure {
@@ -13,6 +15,8 @@ final class Structure {
     private final boolean resource;
     private final Map<String, Field> fields = new HashMap<>();
     private final List<String> slots = new ArrayList<>();
+    private final Map<String, List<String>> names = new HashMap<>();
+    private final Set<String> summary = new HashSet<>();
     private long required;
 
     Structure(String name, boolean resource) {
@@ -36,6 +40,19 @@ final class Structure {
         return fields.get(jsonName);
     }
 
+    /** What JSON calls an element, for each of its types; none if there is no such element. */
+    List<String> names(String element) {
+        return names.getOrDefault(element, List.of());
+    }
+
+    boolean isInSummary(Field field) {
+        return summary.contains(field.element());
+    }
+
+    boolean isRequired(Field field) {
+        return (required & field.slot()) != 0;
+    }
+
     /** The slots of all elements that must be there. */
     long required() {
         return required;
@@ -48,6 +65,13 @@ final class Structure {
 
     void add(String jsonName, Field field) {
         fields.put(jsonName, field);
+        if (!field.holdsExtensions()) {
+            names.computeIfAbsent(field.element(), element -> new ArrayList<>()).add(jsonName);
+        }
+    }
+
+    void addToSummary(String element) {
+        summary.add(element);
     }
 
     /** Gives an element a bit of its own. */

@@ -32,4 +32,9 @@ public final class StructureCheck {
         walk.start(resource);
         return walk.issues();
     }
+
+    /** The structure of a type of resources or of data; null if FHIR has none of that name. */
+    Structure structure(String type) {
+        return structures.get(type);
+    }
 }

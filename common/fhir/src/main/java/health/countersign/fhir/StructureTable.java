@@ -20,6 +20,7 @@ final class StructureTable {
     private static final String ATTRIBUTE = "attribute-";
 
     private static final String CHOICE = "[x]";
+    private static final String SUMMARY = "+";
 
     private final Map<String, Structure> structures = new HashMap<>();
     private final Map<String, Set<String>> codes = new HashMap<>();
@@ -69,10 +70,15 @@ final class StructureTable {
         }
     }
 
-    /** Takes the words of a line such as {@code  status 1..1 code observation-status}; the first is empty. */
+    /** Takes the words of a line such as {@code  +status 1..1 code observation-status}; the first is empty. */
     private void addElement(Structure structure, String[] words) {
         boolean choice = words[1].endsWith(CHOICE);
-        String element = choice ? words[1].substring(0, words[1].length() - CHOICE.length()) : words[1];
+        boolean summary = words[1].startsWith(SUMMARY);
+        String element =
+                words[1].substring(summary ? SUMMARY.length() : 0, words[1].length() - (choice ? CHOICE.length() : 0));
+        if (summary) {
+            structure.addToSummary(element);
+        }
         boolean required = words[2].startsWith("1");
         boolean list = words[2].endsWith("*");
         long slot = choice || required ? structure.newSlot(element, required) : 0;

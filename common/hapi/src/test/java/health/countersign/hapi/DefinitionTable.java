@@ -21,12 +21,12 @@ import org.hl7.fhir.r4.model.ValueSet;
 import org.hl7.fhir.r4.model.ValueSet.ConceptSetComponent;
 
 /**
- * Writes HL7's definitions as the lines that {@code StructureTable} reads.
+ * Writes HL7's definitions as the lines that {@code StructureTable} reads; {@code +} marks elements of summaries.
  * <pre>
  * codes observation-status amended cancelled …
  * resource Observation
- *  status 1..1 code observation-status
- *  value[x] 0..1 Quantity CodeableConcept string …
+ *  +status 1..1 code observation-status
+ *  +value[x] 0..1 Quantity CodeableConcept string …
  * type Observation.component
  * </pre>
  */
@@ -77,7 +77,8 @@ final class DefinitionTable {
         String path = element.getPath();
         String name = path.substring(path.lastIndexOf('.') + 1);
         String ofTypes = isParent ? path : types(element);
-        String line = " %s %d..%s %s".formatted(name, element.getMin(), element.getMax(), ofTypes);
+        String line = " %s%s %d..%s %s"
+                .formatted(element.getIsSummary() ? "+" : "", name, element.getMin(), element.getMax(), ofTypes);
         return line + binding(element, ofTypes) + "\n";
     }
 

@@ -1,5 +1,6 @@
 package health.countersign.fhir.search;
 
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,14 +14,21 @@ import java.util.function.UnaryOperator;
  * @param modifier what follows the colon after the name; empty if nothing does
  * @param values as they are written in the search
  */
-public record Criterion(SearchParameter parameter, String modifier, List<String> values) {
+public record Criterion(SearchParameter parameter, String modifier, List<String> values) implements Filter {
     private static final String MISSING = "missing";
     private static final Map<Kind, Set<String>> MODIFIERS = Map.of(
-            Kind.TOKEN, Set.of("not"),
-            Kind.STRING, Set.of("exact", "contains"),
-            Kind.DATE, Set.of(),
-            Kind.URI, Set.of(),
-            Kind.REFERENCE, Set.of());
+            Kind.TOKEN,
+            Set.of("not"),
+            Kind.STRING,
+            Set.of("exact", "contains"),
+            Kind.DATE,
+            Set.of(),
+            Kind.QUANTITY,
+            Set.of(),
+            Kind.URI,
+            Set.of(),
+            Kind.REFERENCE,
+            Set.of());
 
     public Criterion {
         values = List.copyOf(values);
@@ -54,6 +62,8 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
             throw new SearchException("'" + parameter.name() + "' is not searched for with this modifier.");
         } else if (parameter.kind() == Kind.DATE) {
             values.forEach(DateCondition::of);
+        } else if (parameter.kind() == Kind.QUANTITY) {
+            values.forEach(QuantityCondition::of);
         }
     }
 
@@ -79,6 +89,10 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
             case DATE -> {
                 DateCondition condition = DateCondition.of(value);
                 yield found -> condition.matches(DateInterval.read(found));
+            }
+            case QUANTITY -> {
+                QuantityCondition condition = QuantityCondition.of(value);
+                yield found -> condition.matches(Quantity.read(found));
             }
             case REFERENCE -> SearchValues.reference(SearchText.plain(value))::equals;
             case URI -> SearchValues.fitted(SearchText.plain(value))::equals;

@@ -1,8 +1,8 @@
 package health.countersign.fhir.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -10,21 +10,29 @@ import java.util.stream.StreamSupport;
  * Where a search parameter looks in a resource: field names joined by dots, lists are walked through.
  * {@code value:Quantity} is one type of a choice, {@code value} alone is all of them; {@code actor?Patient} keeps
  * references to that type, and {@code telecom?phone} contact points of that system.
+ * {@code extension(URL)} is the extension with that address.
  */
 final class ElementPath {
-    private final List<String> fields;
+    private static final Pattern STEP = Pattern.compile("([^.(]+)(?:\\(([^)]+)\\))?");
+
+    private final List<Step> steps;
     private final String filter;
 
-    private ElementPath(List<String> fields, String filter) {
-        this.fields = fields;
+    /** @param url of the extension that is meant; null for other fields */
+    private record Step(String field, String url) {}
+
+    private ElementPath(List<Step> steps, String filter) {
+        this.steps = steps;
         this.filter = filter;
     }
 
     static ElementPath of(String text) {
         String[] parts = text.split("\\?", 2);
-        List<String> fields =
-                Arrays.stream(parts[0].split("\\.", -1)).map(ElementPath::typed).toList();
-        return new ElementPath(fields, parts.length > 1 ? parts[1] : "");
+        List<Step> steps = STEP.matcher(parts[0])
+                .results()
+                .map(step -> new Step(typed(step.group(1)), step.group(2)))
+                .toList();
+        return new ElementPath(steps, parts.length > 1 ? parts[1] : "");
     }
 
     /** A choice of one type has its type in the name of the field: {@code value:dateTime} is valueDateTime. */
@@ -37,8 +45,11 @@ final class ElementPath {
 
     Stream<JsonNode> in(JsonNode resource) {
         Stream<JsonNode> found = Stream.of(resource);
-        for (String field : fields) {
-            found = found.flatMap(node -> field(node, field));
+        for (Step step : steps) {
+            found = found.flatMap(node -> field(node, step.field()));
+            if (step.url() != null) {
+                found = found.filter(node -> step.url().equals(node.path("url").textValue()));
+            }
         }
         return filter.isEmpty() ? found : found.filter(this::isKept);
     }

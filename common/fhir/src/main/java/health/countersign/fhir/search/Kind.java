@@ -2,12 +2,13 @@ package health.countersign.fhir.search;
 
 import java.util.Locale;
 
-/** What a search parameter compares, see FHIR R4, 3.1.1.4. Quantities, numbers and composites are not searched for. */
+/** What a search parameter compares, see FHIR R4, 3.1.1.4. Numbers and composites are not searched for. */
 public enum Kind {
     TOKEN,
     REFERENCE,
     STRING,
     DATE,
+    QUANTITY,
     URI;
 
     static Kind of(String text) {

@@ -4,10 +4,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One parameter by which resources of a type are searched for. */
-public record SearchParameter(String name, Kind kind, List<ElementPath> paths) {
+/**
+ * One parameter by which resources of a type are searched for.
+ *
+ * @param targets the types to which a reference leads; {@code *} is any
+ */
+public record SearchParameter(String name, Kind kind, List<ElementPath> paths, List<String> targets) {
     public SearchParameter {
         paths = List.copyOf(paths);
+        targets = List.copyOf(targets);
+    }
+
+    /** Whether it is a reference that can lead to this type. */
+    public boolean leadsTo(String type) {
+        return targets.contains(type) || targets.contains("*");
     }
 
     /** Whether it looks for what a server says of every resource, such as when it changed. */

@@ -19,8 +19,8 @@ public final class SearchTable {
     private static final int CELLS = 4;
     /** Parameters of every type; what they look for is not in the resource but about it. */
     private static final Map<String, SearchParameter> COMMON = Map.of(
-            SearchValues.ID, new SearchParameter(SearchValues.ID, Kind.TOKEN, List.of()),
-            SearchValues.CHANGED, new SearchParameter(SearchValues.CHANGED, Kind.DATE, List.of()));
+            SearchValues.ID, new SearchParameter(SearchValues.ID, Kind.TOKEN, List.of(), List.of()),
+            SearchValues.CHANGED, new SearchParameter(SearchValues.CHANGED, Kind.DATE, List.of(), List.of()));
 
     private final Map<String, Map<String, SearchParameter>> types;
 
@@ -62,13 +62,14 @@ public final class SearchTable {
 
     private static void add(Map<String, Map<String, SearchParameter>> types, String line) {
         String[] cells = line.strip().split(" +", -1);
-        if (cells.length != CELLS) {
-            throw new IllegalArgumentException("a row has " + CELLS + " cells: " + line);
+        if (cells.length != CELLS && cells.length != CELLS + 1) {
+            throw new IllegalArgumentException("a row has " + CELLS + " cells, and its targets: " + line);
         }
         SearchParameter parameter = new SearchParameter(
                 cells[1],
                 Kind.of(cells[2]),
-                Arrays.stream(cells[3].split("\\|", -1)).map(ElementPath::of).toList());
+                Arrays.stream(cells[3].split("\\|", -1)).map(ElementPath::of).toList(),
+                cells.length > CELLS ? List.of(cells[CELLS].split(",", -1)) : List.of());
         types.computeIfAbsent(cells[0], type -> new LinkedHashMap<>()).put(parameter.name(), parameter);
     }
 }

@@ -1,6 +1,7 @@
 package health.countersign.fhir.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -17,8 +18,8 @@ import java.util.stream.StreamSupport;
 
 /**
  * Everything by which one resource can be found, as one text: a line {@code parameter=value} for each value. A token is
- * its code, a tab and its system; a reference {@code Type/id}; a date its first millisecond and its end; a string as it
- * stands.
+ * its code, a tab and its system; a reference {@code Type/id}; a date its first millisecond and its end;
+ * a quantity its bounds and its unit; a string as it stands.
  */
 public record SearchValues(String text) {
     /** Of one resource; what comes after them is not found. */
@@ -58,9 +59,12 @@ public record SearchValues(String text) {
     /** The least value of a parameter, as a text that sorts like it; empty if there is none. */
     public String least(SearchParameter parameter) {
         return of(parameter.name()).stream()
-                .map(value -> parameter.kind() == Kind.DATE
-                        ? HexFormat.of().toHexDigits(DateInterval.read(value).low() ^ Long.MIN_VALUE)
-                        : SearchText.folded(value))
+                .map(value -> switch (parameter.kind()) {
+                    case DATE ->
+                        HexFormat.of().toHexDigits(DateInterval.read(value).low() ^ Long.MIN_VALUE);
+                    case QUANTITY -> Quantity.read(value).sortKey();
+                    default -> SearchText.folded(value);
+                })
                 .min(Comparator.naturalOrder())
                 .orElse("");
     }
@@ -96,6 +100,7 @@ public record SearchValues(String text) {
             case REFERENCE -> references(node);
             case URI -> Stream.of(node.asText("")).filter(uri -> !uri.isEmpty()).map(SearchValues::fitted);
             case STRING -> strings(node);
+            case QUANTITY -> Quantity.in(node).stream().map(Quantity::text);
             case DATE -> DateInterval.in(node).map(DateInterval::text);
         };
     }

@@ -1,0 +1,131 @@
+package health.countersign.fhir;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * An element of a resource in JSON, as FHIRPath sees it: a choice has one name for all its types, and a primitive value
+ * has its extensions, which JSON keeps beside it.
+ *
+ * @param parent null for the resource itself
+ * @param key the name of its field in JSON, such as {@code valueQuantity}
+ * @param index its position in a list; 0 outside of lists
+ * @param structure the fields that it can have; null for a resource of no known type
+ */
+record Element(Element parent, String key, int index, Value value, Structure structure) {
+    /**
+     * What an element holds.
+     *
+     * @param json null for a primitive that has only extensions
+     * @param beside the id and extensions of a primitive; null without any
+     */
+    record Value(JsonNode json, JsonNode beside) {}
+
+    static Element of(ObjectNode resource) {
+        return new Element(null, "", 0, new Value(resource, null), structureOf(Field.Type.ANY_RESOURCE, resource));
+    }
+
+    /** A new one, which is empty and stands nowhere yet. */
+    static Element of(Structure structure) {
+        return new Element(null, "", 0, new Value(JsonNodeFactory.instance.objectNode(), null), structure);
+    }
+
+    private static Structure structureOf(Field.Type type, JsonNode value) {
+        if (type.primitive() != null) {
+            return StructureCheck.r4().structure("Element");
+        }
+        return type.structure() != null || value == null
+                ? type.structure()
+                : StructureCheck.r4().structure(value.path("resourceType").asText());
+    }
+
+    private boolean isPrimitive() {
+        return parent != null && parent.structure().field(key).type().primitive() != null;
+    }
+
+    /** Whether it is this type of a choice, or a resource of this type. */
+    boolean is(String type) {
+        return (parent != null
+                        && key.equalsIgnoreCase(parent.structure().field(key).element() + type))
+                || (structure != null && structure.name().equals(type));
+    }
+
+    /** What JSON calls its children of this name; a choice may also be named with its type. None if it has no such. */
+    List<String> keys(String name) {
+        if (structure == null || name.startsWith("_") || name.equals("resourceType")) {
+            return List.of();
+        }
+        return structure.field(name) != null ? List.of(name) : structure.names(name);
+    }
+
+    List<Element> children(String name) {
+        List<Element> children = new ArrayList<>();
+        for (String child : keys(name)) {
+            Field.Type type = structure.field(child).type();
+            int place = 0;
+            for (Value each : values(child)) {
+                children.add(new Element(this, child, place++, each, structureOf(type, each.json())));
+            }
+        }
+        return children;
+    }
+
+    private JsonNode fields() {
+        return Objects.requireNonNullElse(isPrimitive() ? value.beside() : value.json(), MissingNode.getInstance());
+    }
+
+    /** What one of its fields holds, as a list that the caller may change. */
+    List<Value> values(String child) {
+        JsonNode own = fields().path(child);
+        JsonNode beside = fields().path("_" + child);
+        List<Value> values = new ArrayList<>();
+        for (int place = 0; place < Math.max(count(own), count(beside)); place++) {
+            values.add(new Value(item(own, place), item(beside, place)));
+        }
+        return values;
+    }
+
+    private static int count(JsonNode field) {
+        return field.isArray() ? field.size() : field.isMissingNode() ? 0 : 1;
+    }
+
+    private static JsonNode item(JsonNode field, int place) {
+        JsonNode item = field.isArray() || place > 0 ? field.path(place) : field;
+        return item.isMissingNode() || item.isNull() ? null : item;
+    }
+
+    /** Gives one of its fields these values. An element of which nothing is left goes too: FHIR has no empty ones. */
+    void set(String child, List<Value> values) {
+        ObjectNode fields = fields() instanceof ObjectNode there ? there : JsonNodeFactory.instance.objectNode();
+        boolean list = structure.field(child).list();
+        put(fields, child, values.stream().map(Value::json).toList(), list);
+        put(fields, "_" + child, values.stream().map(Value::beside).toList(), list);
+        if (parent == null) {
+            return;
+        }
+        JsonNode left = fields.isEmpty() ? null : fields;
+        Value now = isPrimitive() ? new Value(value.json(), left) : new Value(left, null);
+        List<Value> siblings = parent.values(key);
+        if (now.json() == null && now.beside() == null) {
+            siblings.remove(index);
+        } else {
+            siblings.set(index, now);
+        }
+        parent.set(key, siblings);
+    }
+
+    private static void put(ObjectNode fields, String name, List<JsonNode> items, boolean list) {
+        if (items.stream().allMatch(Objects::isNull)) {
+            fields.remove(name);
+        } else if (list) {
+            items.forEach(fields.putArray(name)::add);
+        } else {
+            fields.set(name, items.get(0));
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package health.countersign.fhir;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.POJONode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.Optional;
+
+/** JSON as a tree whose numbers keep the characters with which they were written: in FHIR 1.50 says more than 1.5. */
+final class ExactJson {
+    private static final int DEEPEST = 64;
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final JsonMapper JSON = new JsonMapper(JsonFactory.builder()
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())
+            .streamWriteConstraints(
+                    StreamWriteConstraints.builder().maxNestingDepth(DEEPEST).build())
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build());
+
+    private ExactJson() {}
+
+    /** @throws IOException if it is not one JSON value, has a field twice, or is nested too deeply */
+    static JsonNode read(byte[] json) throws IOException {
+        try (JsonParser parser = JSON.createParser(json)) {
+            if (parser.nextToken() == null) {
+                throw new IOException("no value");
+            }
+            JsonNode tree = value(parser);
+            if (parser.nextToken() != null) {
+                throw new IOException("more than one value");
+            }
+            return tree;
+        }
+    }
+
+    private static JsonNode value(JsonParser parser) throws IOException {
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> object(parser);
+            case START_ARRAY -> array(parser);
+            case VALUE_STRING -> NODES.textNode(parser.getText());
+            case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
+            case VALUE_NULL -> NODES.nullNode();
+            default -> NODES.rawValueNode(new RawValue(parser.getText()));
+        };
+    }
+
+    private static JsonNode object(JsonParser parser) throws IOException {
+        ObjectNode object = NODES.objectNode();
+        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+            String name = parser.currentName();
+            parser.nextToken();
+            object.set(name, value(parser));
+        }
+        return object;
+    }
+
+    private static JsonNode array(JsonParser parser) throws IOException {
+        ArrayNode array = NODES.arrayNode();
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            array.add(value(parser));
+        }
+        return array;
+    }
+
+    /** @throws IOException if it is nested too deeply */
+    static byte[] write(JsonNode tree) throws IOException {
+        return JSON.writeValueAsBytes(tree);
+    }
+
+    /** Empty for what is no number, or one with an exponent beyond all use. */
+    static Optional<BigDecimal> number(JsonNode node) {
+        try {
+            return node instanceof POJONode raw && raw.getPojo() instanceof RawValue number
+                    ? Optional.of(new BigDecimal(number.rawValue().toString()))
+                    : Optional.empty();
+        } catch (NumberFormatException outOfRange) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether two trees say the same; numbers are compared by their values. */
+    static boolean same(JsonNode one, JsonNode other) {
+        return one.equals(
+                (a, b) -> number(a).flatMap(x -> number(b).map(x::compareTo)).orElseGet(() -> a.equals(b) ? 0 : 1),
+                other);
+    }
+}

@@ -1,0 +1,230 @@
+package health.countersign.fhir;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.util.RawValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The part of FHIRPath with which patches name elements: names, {@code [0]}, {@code first()}, {@code last()},
+ * {@code ofType()}, {@code extension('url')}, and {@code where()} with {@code =}, {@code !=}, {@code exists()},
+ * {@code empty()}, {@code and} and {@code or}.
+ *
+ * @param parent the way to what holds the last element; all of the path if that does not end with a name
+ * @param name of the last element
+ */
+record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
+    private static final int LONGEST = 1_000;
+    private static final Pattern TOKEN =
+            Pattern.compile("'(?:[^'\\\\]++|\\\\.)*+'|`\\w+`|@[\\w:+.-]+|-?\\d+(?:\\.\\d+)?|\\$?\\w+|!=|\\S");
+    private static final Pattern NAME = Pattern.compile("`?([A-Za-z]\\w{0,63})`?");
+
+    /** @throws PatchException if it is none, or uses more of FHIRPath */
+    static FhirPath of(String text) {
+        if (text.length() > LONGEST) {
+            throw PatchException.malformed("A path can have at most " + LONGEST + " characters.");
+        }
+        Parser parser =
+                new Parser(TOKEN.matcher(text).results().map(MatchResult::group).toList());
+        FhirPath path = parser.path();
+        if (!parser.tokens.isEmpty()) {
+            throw unsupported();
+        }
+        return path;
+    }
+
+    List<Element> in(Element element) {
+        return from(List.of(element));
+    }
+
+    private List<Element> from(List<Element> elements) {
+        List<Element> parents = parent.apply(elements);
+        return name.map(child -> children(parents, child)).orElse(parents);
+    }
+
+    /** A name that none of them can have is misspelt: it must not pass for an element that is absent. */
+    private static List<Element> children(List<Element> parents, String name) {
+        if (!parents.isEmpty()
+                && parents.stream().allMatch(parent -> parent.keys(name).isEmpty())) {
+            throw PatchException.unfit("FHIR has no element '" + name + "' at this place.");
+        }
+        return parents.stream()
+                .flatMap(parent -> parent.children(name).stream())
+                .toList();
+    }
+
+    private FhirPath then(UnaryOperator<List<Element>> step) {
+        return new FhirPath(elements -> step.apply(from(elements)), Optional.empty());
+    }
+
+    private FhirPath where(Predicate<Element> kept) {
+        return then(elements -> elements.stream().filter(kept).toList());
+    }
+
+    private FhirPath child(String child) {
+        return new FhirPath(this::from, Optional.of(child));
+    }
+
+    private FhirPath item(int index) {
+        return then(elements -> elements.stream().skip(index).limit(1).toList());
+    }
+
+    private static PatchException unsupported() {
+        return PatchException.malformed("This FHIRPath is not supported. Use names, [0], first(), last(), ofType(),"
+                + " extension('url'), and where() with =, !=, exists(), empty(), and, or.");
+    }
+
+    /** Reads a path from left to right. */
+    private static final class Parser {
+        private static final Set<String> TESTS = Set.of("exists", "empty");
+
+        private final List<String> tokens;
+
+        Parser(List<String> tokens) {
+            this.tokens = new ArrayList<>(tokens);
+        }
+
+        private FhirPath path() {
+            FhirPath path = new FhirPath(UnaryOperator.identity(), Optional.empty());
+            if (!take("$this")) {
+                path = step(path);
+            }
+            while (peek(0).equals("[") || (peek(0).equals(".") && !TESTS.contains(peek(1)))) {
+                path = next().equals("[") ? path.item(index()) : step(path);
+            }
+            return path;
+        }
+
+        private FhirPath step(FhirPath path) {
+            String name = name();
+            if (!take("(")) {
+                return Character.isUpperCase(name.charAt(0))
+                        ? path.then(elements -> typed(elements, name))
+                        : path.child(name);
+            }
+            FhirPath result =
+                    switch (name) {
+                        case "first" -> path.item(0);
+                        case "last" ->
+                            path.then(elements -> elements.subList(Math.max(0, elements.size() - 1), elements.size()));
+                        case "where" -> path.where(either());
+                        case "ofType", "as" -> path.where(ofType(name()));
+                        case "extension" -> path.child(name).where(withUrl(literal()));
+                        default -> throw unsupported();
+                    };
+            expect(")");
+            return result;
+        }
+
+        private static List<Element> typed(List<Element> elements, String type) {
+            if (!elements.stream().allMatch(ofType(type))) {
+                throw PatchException.unfit("The path is for a " + type + ", and this is none.");
+            }
+            return elements;
+        }
+
+        private static Predicate<Element> ofType(String type) {
+            return element -> element.is(type);
+        }
+
+        private static Predicate<Element> withUrl(Predicate<Element> url) {
+            return extension -> extension.children("url").stream().anyMatch(url);
+        }
+
+        private Predicate<Element> either() {
+            Predicate<Element> condition = both();
+            return take("or") ? condition.or(either()) : condition;
+        }
+
+        private Predicate<Element> both() {
+            Predicate<Element> condition = condition();
+            return take("and") ? condition.and(both()) : condition;
+        }
+
+        /** As in FHIRPath, several values are not equal to one, and what is absent is neither equal nor different. */
+        private Predicate<Element> condition() {
+            FhirPath path = path();
+            if (take(".")) {
+                boolean empty = next().equals("empty");
+                expect("(");
+                expect(")");
+                return element -> path.in(element).isEmpty() == empty;
+            }
+            boolean equal = !take("!=");
+            if (equal) {
+                expect("=");
+            }
+            Predicate<Element> literal = literal();
+            return element -> {
+                List<Element> found = path.in(element);
+                return !found.isEmpty() && (found.size() == 1 && literal.test(found.get(0))) == equal;
+            };
+        }
+
+        /** Whether an element has the value that comes next. */
+        private Predicate<Element> literal() {
+            String token = next();
+            JsonNodeFactory nodes = JsonNodeFactory.instance;
+            JsonNode value;
+            if (token.length() > 1 && token.startsWith("'")) {
+                value = nodes.textNode(token.substring(1, token.length() - 1).replaceAll("\\\\(['\"`/\\\\])", "$1"));
+            } else if (token.startsWith("@")) {
+                value = nodes.textNode(token.substring(1));
+            } else if (token.equals("true") || token.equals("false")) {
+                value = nodes.booleanNode(token.equals("true"));
+            } else if (token.matches("-?\\d+(\\.\\d+)?")) {
+                value = nodes.rawValueNode(new RawValue(token));
+            } else {
+                throw unsupported();
+            }
+            return element -> element.value().json() != null
+                    && ExactJson.same(value, element.value().json());
+        }
+
+        private int index() {
+            String token = next();
+            if (!token.matches("\\d{1,9}")) {
+                throw unsupported();
+            }
+            expect("]");
+            return Integer.parseInt(token);
+        }
+
+        private String name() {
+            Matcher name = NAME.matcher(next());
+            if (!name.matches()) {
+                throw unsupported();
+            }
+            return name.group(1);
+        }
+
+        private String peek(int ahead) {
+            return ahead < tokens.size() ? tokens.get(ahead) : "";
+        }
+
+        private String next() {
+            if (tokens.isEmpty()) {
+                throw unsupported();
+            }
+            return tokens.remove(0);
+        }
+
+        private boolean take(String token) {
+            return peek(0).equals(token) && next().equals(token);
+        }
+
+        private void expect(String token) {
+            if (!take(token)) {
+                throw unsupported();
+            }
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package health.countersign.fhir;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.Element.Value;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+
+/** A resource to which the operations of a FHIRPath Patch (hl7.org/fhir/R4/fhirpatch.html) are applied. */
+final class FhirPathPatch {
+    private static final String VALUE = "value";
+
+    private final Element resource;
+
+    FhirPathPatch(Element resource) {
+        this.resource = resource;
+    }
+
+    /** A value, and the field of JSON that holds it. */
+    private record Given(String key, Value value) {}
+
+    void apply(JsonNode operation) {
+        if (!operation.path("name").asText().equals("operation")) {
+            throw PatchException.malformed("Each parameter must have the name 'operation'.");
+        }
+        FhirPath path = FhirPath.of(text(operation, "path"));
+        switch (text(operation, "type")) {
+            case "add" -> add(one(path.in(resource)), text(operation, "name"), part(operation, VALUE));
+            case "insert" -> insert(path, operation);
+            case "delete" -> delete(path.in(resource));
+            case "replace" -> replace(inner(one(path.in(resource))), part(operation, VALUE));
+            case "move" -> move(path, operation);
+            default -> throw PatchException.malformed("'type' must be add, insert, delete, replace or move.");
+        }
+    }
+
+    private static void add(Element parent, String name, JsonNode part) {
+        Given given = given(parent, name, part);
+        Field field = parent.structure().field(given.key());
+        if (!field.list() && !parent.children(field.element()).isEmpty()) {
+            throw PatchException.unfit("The resource has this element already. Replace it.");
+        }
+        List<Value> values = parent.values(given.key());
+        values.add(given.value());
+        parent.set(given.key(), values);
+    }
+
+    private void insert(FhirPath path, JsonNode operation) {
+        Element parent = holderOfList(path);
+        Given given = given(parent, path.name().orElseThrow(), part(operation, VALUE));
+        List<Value> values = parent.values(given.key());
+        values.add(position(operation, "index", values.size()), given.value());
+        parent.set(given.key(), values);
+    }
+
+    private static void delete(List<Element> found) {
+        if (!found.isEmpty()) {
+            Element element = inner(one(found));
+            List<Value> values = element.parent().values(element.key());
+            values.remove(element.index());
+            element.parent().set(element.key(), values);
+        }
+    }
+
+    private static void replace(Element element, JsonNode part) {
+        Element parent = element.parent();
+        Given given = given(parent, parent.structure().field(element.key()).element(), part);
+        if (given.key().equals(element.key())) {
+            List<Value> values = parent.values(element.key());
+            values.set(element.index(), given.value());
+            parent.set(element.key(), values);
+        } else {
+            // another type of a choice; in this order the parent is never empty
+            parent.set(given.key(), List.of(given.value()));
+            parent.set(element.key(), List.of());
+        }
+    }
+
+    private void move(FhirPath path, JsonNode operation) {
+        Element parent = holderOfList(path);
+        String key = path.name().orElseThrow();
+        List<Value> values = parent.values(key);
+        Value moved = values.remove(position(operation, "source", values.size() - 1));
+        values.add(position(operation, "destination", values.size()), moved);
+        parent.set(key, values);
+    }
+
+    private Element holderOfList(FhirPath path) {
+        Element parent = one(path.parent().apply(List.of(resource)));
+        if (path.name().stream()
+                .flatMap(name -> parent.keys(name).stream())
+                .noneMatch(key -> parent.structure().field(key).list())) {
+            throw PatchException.unfit("The path must end with the name of a list.");
+        }
+        return parent;
+    }
+
+    private static Element one(List<Element> found) {
+        if (found.size() != 1) {
+            throw PatchException.unfit("The path must name one element, and names " + found.size() + ".");
+        }
+        return found.get(0);
+    }
+
+    private static Element inner(Element element) {
+        if (element.parent() == null) {
+            throw PatchException.malformed("The path must name an element, not the resource itself.");
+        }
+        return element;
+    }
+
+    /** What a part gives to an element: a value of some type, a resource, or its own elements as parts. */
+    private static Given given(Element parent, String name, JsonNode part) {
+        Optional<String> typed = typed(part);
+        List<String> keys = parent.keys(name);
+        String key = keys.size() == 1 ? keys.get(0) : name + typed.orElse(VALUE).substring(VALUE.length());
+        if (!keys.contains(key)) {
+            throw PatchException.unfit("FHIR has no element of this name and type at this place.");
+        }
+        if (typed.isPresent()) {
+            return new Given(key, new Value(part.get(typed.get()), part.get("_" + typed.get())));
+        }
+        if (part.has("resource")) {
+            return new Given(key, new Value(part.get("resource"), null));
+        }
+        Structure structure = parent.structure().field(key).type().structure();
+        if (structure == null || part.path("part").isEmpty()) {
+            throw PatchException.malformed("A value is missing.");
+        }
+        Element built = Element.of(structure);
+        part.path("part").forEach(inner -> add(built, inner.path("name").asText(), inner));
+        return new Given(key, built.value());
+    }
+
+    /** The name of the field that has the value of a part, such as {@code valueString}. */
+    private static Optional<String> typed(JsonNode part) {
+        return part.properties().stream()
+                .map(field -> field.getKey().replaceFirst("^_", ""))
+                .filter(name -> name.startsWith(VALUE))
+                .findFirst();
+    }
+
+    private static JsonNode part(JsonNode operation, String name) {
+        List<JsonNode> parts = operation
+                .path("part")
+                .valueStream()
+                .filter(part -> part.path("name").asText().equals(name))
+                .toList();
+        if (parts.size() != 1) {
+            throw PatchException.malformed("It must have one part '" + name + "'.");
+        }
+        return parts.get(0);
+    }
+
+    private static JsonNode value(JsonNode operation, String name) {
+        JsonNode part = part(operation, name);
+        return part.path(typed(part).orElse(VALUE));
+    }
+
+    private static String text(JsonNode operation, String name) {
+        return value(operation, name).asText();
+    }
+
+    private static int position(JsonNode operation, String name, int most) {
+        BigDecimal position = ExactJson.number(value(operation, name))
+                .filter(number -> number.scale() == 0 && number.signum() >= 0)
+                .orElseThrow(() -> PatchException.malformed("'" + name + "' must be an integer from 0."));
+        if (position.compareTo(BigDecimal.valueOf(most)) > 0) {
+            throw PatchException.unfit("'" + name + "' is beyond the end of the list.");
+        }
+        return position.intValue();
+    }
+}

@@ -1,0 +1,151 @@
+package health.countersign.fhir;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** A document to which the operations of a JSON Patch (RFC 6902) are applied, one after the other. */
+final class JsonPatch {
+    /** Each copy may double the document. */
+    private static final int MOST_COPIED = 10_000_000;
+
+    private static final Pattern INDEX = Pattern.compile("0|[1-9]\\d{0,8}");
+    private static final Pattern NO_ESCAPE = Pattern.compile("~(?![01])");
+    private static final String ROOT = "";
+
+    /** Holds the document as its only field, so that the document has a place as any value has. */
+    private final ObjectNode holder = JsonNodeFactory.instance.objectNode();
+
+    private long copied;
+
+    JsonPatch(JsonNode document) {
+        holder.set(ROOT, document);
+    }
+
+    JsonNode result() {
+        return holder.path(ROOT);
+    }
+
+    void apply(JsonNode operation) {
+        List<String> path = pointer(operation, "path");
+        switch (operation.path("op").asText()) {
+            case "add" -> add(path, value(operation));
+            case "remove" -> remove(path);
+            case "replace" -> replace(path, value(operation));
+            case "move" -> move(pointer(operation, "from"), path);
+            case "copy" -> add(path, copy(get(pointer(operation, "from"))));
+            case "test" -> test(path, value(operation));
+            default -> throw PatchException.malformed("'op' must be add, remove, replace, move, copy or test.");
+        }
+    }
+
+    private static JsonNode value(JsonNode operation) {
+        if (!operation.has("value")) {
+            throw PatchException.malformed("'value' is missing.");
+        }
+        return operation.get("value");
+    }
+
+    /** The names on the way from the holder, see RFC 6901. */
+    private static List<String> pointer(JsonNode operation, String field) {
+        String text = operation.path(field).textValue();
+        if (text == null
+                || !(text.isEmpty() || text.startsWith("/"))
+                || NO_ESCAPE.matcher(text).find()) {
+            throw PatchException.malformed("'" + field + "' must be a JSON pointer, such as /name/0/family.");
+        }
+        return Arrays.stream(text.split("/", -1))
+                .map(name -> name.replace("~1", "/").replace("~0", "~"))
+                .toList();
+    }
+
+    private JsonNode get(List<String> path) {
+        JsonNode found = holder;
+        for (String name : path) {
+            found = found.isArray() ? found.get(index(name, found.size() - 1)) : found.get(name);
+            if (found == null) {
+                throw nothingThere();
+            }
+        }
+        return found;
+    }
+
+    private JsonNode parent(List<String> path) {
+        return get(path.subList(0, path.size() - 1));
+    }
+
+    private static String last(List<String> path) {
+        return path.get(path.size() - 1);
+    }
+
+    private static int index(String name, int most) {
+        if (!INDEX.matcher(name).matches() || Integer.parseInt(name) > most) {
+            throw nothingThere();
+        }
+        return Integer.parseInt(name);
+    }
+
+    private static PatchException nothingThere() {
+        return PatchException.unfit("The resource has nothing at this path.");
+    }
+
+    private void add(List<String> path, JsonNode value) {
+        JsonNode parent = parent(path);
+        if (parent instanceof ArrayNode list) {
+            list.insert(last(path).equals("-") ? list.size() : index(last(path), list.size()), value);
+        } else if (parent instanceof ObjectNode object) {
+            object.set(last(path), value);
+        } else {
+            throw nothingThere();
+        }
+    }
+
+    private JsonNode remove(List<String> path) {
+        JsonNode removed = get(path);
+        JsonNode parent = parent(path);
+        if (parent instanceof ArrayNode list) {
+            list.remove(Integer.parseInt(last(path)));
+        } else {
+            ((ObjectNode) parent).remove(last(path));
+        }
+        return removed;
+    }
+
+    /** A field keeps its place among the others. */
+    private void replace(List<String> path, JsonNode value) {
+        if (parent(path).isArray() || !parent(path).has(last(path))) {
+            remove(path);
+        }
+        add(path, value);
+    }
+
+    private void move(List<String> from, List<String> to) {
+        if (to.size() > from.size() && to.subList(0, from.size()).equals(from)) {
+            throw PatchException.malformed("A value cannot be moved into itself.");
+        }
+        add(to, remove(from));
+    }
+
+    private JsonNode copy(JsonNode value) {
+        try {
+            copied += ExactJson.write(value).length;
+        } catch (IOException tooDeep) {
+            throw Patch.tooDeep();
+        }
+        if (copied > MOST_COPIED) {
+            throw PatchException.unfit("A patch can copy at most " + MOST_COPIED + " bytes.");
+        }
+        return value.deepCopy();
+    }
+
+    private void test(List<String> path, JsonNode value) {
+        if (!ExactJson.same(value, get(path))) {
+            throw PatchException.unfit("The test failed: the resource has another value at this path.");
+        }
+    }
+}

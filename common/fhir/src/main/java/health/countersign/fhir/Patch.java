@@ -1,0 +1,89 @@
+package health.countersign.fhir;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Changes a resource by a JSON Patch or a FHIRPath Patch. All that it does not name stays, with every digit. */
+public final class Patch {
+    private static final int MOST_OPERATIONS = 1_000;
+
+    private Patch() {}
+
+    /**
+     * The resource after all operations. Whether it is valid FHIR then is for the caller to check.
+     *
+     * @param patch a JSON Patch; the Parameters of a FHIRPath Patch; or a Binary with a JSON Patch, as Bundles have it
+     * @throws PatchException if an operation cannot be applied, or changes the type or the id
+     */
+    public static byte[] apply(byte[] patch, byte[] resource) {
+        JsonNode operations = unwrapped(read(patch));
+        try {
+            JsonNode before = ExactJson.read(resource);
+            JsonNode after = applied(operations, before.deepCopy());
+            if (!Stream.of("resourceType", "id")
+                    .allMatch(name -> before.path(name).equals(after.path(name)))) {
+                throw PatchException.unfit("A patch cannot change the type or the id of a resource.");
+            }
+            return ExactJson.write(after);
+        } catch (IOException tooDeep) {
+            throw tooDeep();
+        }
+    }
+
+    static PatchException tooDeep() {
+        return PatchException.unfit("The resource must be JSON that is nested at most 64 levels deep.");
+    }
+
+    private static JsonNode applied(JsonNode patch, JsonNode resource) {
+        if (patch.isArray()) {
+            JsonPatch document = new JsonPatch(resource);
+            each(patch, document::apply);
+            return document.result();
+        }
+        JsonNode operations = patch.path("parameter");
+        if (!patch.path("resourceType").asText().equals("Parameters")
+                || !(operations.isArray() || operations.isMissingNode())) {
+            throw PatchException.malformed(
+                    "Send a JSON Patch, which is an array, or a FHIRPath Patch, which is a Parameters resource.");
+        }
+        each(operations, new FhirPathPatch(Element.of((ObjectNode) resource))::apply);
+        return resource;
+    }
+
+    private static void each(JsonNode operations, Consumer<JsonNode> applying) {
+        if (operations.size() > MOST_OPERATIONS) {
+            throw PatchException.malformed("A patch can have at most " + MOST_OPERATIONS + " operations.");
+        }
+        for (int place = 0; place < operations.size(); place++) {
+            try {
+                applying.accept(operations.get(place));
+            } catch (PatchException failed) {
+                throw failed.in(place);
+            }
+        }
+    }
+
+    private static JsonNode unwrapped(JsonNode patch) {
+        if (!patch.path("resourceType").asText().equals("Binary")) {
+            return patch;
+        }
+        try {
+            return read(Base64.getMimeDecoder().decode(patch.path("data").asText()));
+        } catch (IllegalArgumentException noBase64) {
+            throw PatchException.malformed("The data of the Binary must be a JSON Patch in base64.");
+        }
+    }
+
+    private static JsonNode read(byte[] patch) {
+        try {
+            return ExactJson.read(patch);
+        } catch (IOException noJson) {
+            throw PatchException.malformed(
+                    "The patch must be JSON, with each field once, nested at most 64 levels deep.");
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package health.countersign.fhir.search;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/**
+ * What a Quantity, a Range or Money says: one number, or all between two bounds.
+ *
+ * @param low empty if there is no least value, as in {@code <5}
+ * @param strict whether the one bound does not belong to it
+ */
+record Quantity(
+        Optional<BigDecimal> low, Optional<BigDecimal> high, boolean strict, String system, String code, String unit) {
+    private static final String CURRENCIES = "urn:iso:std:iso:4217";
+    private static final String STRICT = "!";
+    private static final String TAB = String.valueOf(SearchValues.TAB);
+
+    /** Empty for an element without a number. */
+    static Optional<Quantity> in(JsonNode element) {
+        Optional<BigDecimal> value = number(element);
+        String comparator = element.path("comparator").asText("");
+        Optional<BigDecimal> low =
+                value.filter(bound -> !comparator.startsWith("<")).or(() -> number(element.path("low")));
+        Optional<BigDecimal> high =
+                value.filter(bound -> !comparator.startsWith(">")).or(() -> number(element.path("high")));
+        if (low.isEmpty() && high.isEmpty()) {
+            return Optional.empty();
+        }
+        JsonNode units = value.isPresent() ? element : element.path(low.isPresent() ? "low" : "high");
+        boolean money = units.has("currency");
+        return Optional.of(new Quantity(
+                low,
+                high,
+                comparator.length() == 1,
+                money ? CURRENCIES : field(units, "system"),
+                field(units, money ? "currency" : "code"),
+                field(units, "unit")));
+    }
+
+    private static Optional<BigDecimal> number(JsonNode quantity) {
+        return Optional.of(quantity.path("value")).filter(JsonNode::isNumber).map(JsonNode::decimalValue);
+    }
+
+    private static String field(JsonNode quantity, String name) {
+        return SearchValues.fitted(quantity.path(name).asText(""));
+    }
+
+    /** Whether some of it is greater than a number, or, if that is enough, equal to it. */
+    boolean reachesAbove(BigDecimal number, boolean orEqual) {
+        return high.map(bound -> bound.compareTo(number) >= (orEqual && !strict ? 0 : 1))
+                .orElse(true);
+    }
+
+    /** Whether some of it is less than a number, or, if that is enough, equal to it. */
+    boolean reachesBelow(BigDecimal number, boolean orEqual) {
+        return low.map(bound -> number.compareTo(bound) >= (orEqual && !strict ? 0 : 1))
+                .orElse(true);
+    }
+
+    /** A text that sorts like its least bound, whatever the unit. */
+    String sortKey() {
+        long bits = Double.doubleToLongBits(low.or(() -> high).orElseThrow().doubleValue());
+        return HexFormat.of().toHexDigits(bits < 0 ? ~bits : bits ^ Long.MIN_VALUE);
+    }
+
+    String text() {
+        return String.join(
+                TAB,
+                low.map(BigDecimal::toString).orElse(""),
+                high.map(BigDecimal::toString).orElse(""),
+                strict ? STRICT : "",
+                system,
+                code,
+                unit);
+    }
+
+    static Quantity read(String text) {
+        String[] parts = text.split(TAB, -1);
+        return new Quantity(bound(parts[0]), bound(parts[1]), parts[2].equals(STRICT), parts[3], parts[4], parts[5]);
+    }
+
+    private static Optional<BigDecimal> bound(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(new BigDecimal(text));
+    }
+}

@@ -1,0 +1,77 @@
+package health.countersign.fhir.search;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A quantity to compare with, such as {@code gt5.4|http://unitsofmeasure.org|mmol/L}: see FHIR R4, 3.1.1.4.11. Units are
+ * compared as they are written.
+ *
+ * @param system empty for any; the code may be the unit's name then
+ * @param code empty for any
+ */
+record QuantityCondition(String prefix, BigDecimal number, String system, String code) {
+    private static final Pattern NUMBER =
+            Pattern.compile("(eq|ne|gt|lt|ge|le|sa|eb|ap)?([+-]?\\d{1,30}(?:\\.\\d{1,30})?(?:[eE][+-]?\\d{1,3})?)");
+    private static final int WITH_UNIT = 3;
+
+    /** @throws SearchException if it is none */
+    static QuantityCondition of(String text) {
+        List<String> parts = SearchText.split(text, '|');
+        // "+" arrives as a space where the caller did not escape it
+        Matcher number = NUMBER.matcher(parts.get(0).replace(' ', '+'));
+        if (!number.matches() || (parts.size() != 1 && parts.size() != WITH_UNIT)) {
+            throw new SearchException(
+                    "A quantity looks like 5.4, 5.4||mg or 5.4|http://unitsofmeasure.org|mg, with one of"
+                            + " eq, ne, gt, lt, ge, le, sa, eb, ap before it.");
+        }
+        IntFunction<String> part =
+                place -> place < parts.size() ? SearchValues.fitted(SearchText.plain(parts.get(place))) : "";
+        return new QuantityCondition(
+                Objects.requireNonNullElse(number.group(1), "eq"),
+                new BigDecimal(number.group(2)),
+                part.apply(1),
+                part.apply(2));
+    }
+
+    boolean matches(Quantity found) {
+        return hasUnit(found)
+                && switch (prefix) {
+                    case "gt" -> found.reachesAbove(number, false);
+                    case "ge" -> found.reachesAbove(number, true);
+                    case "lt" -> found.reachesBelow(number, false);
+                    case "le" -> found.reachesBelow(number, true);
+                    case "sa" -> !found.reachesBelow(number, true);
+                    case "eb" -> !found.reachesAbove(number, true);
+                    case "ap" -> isNear(found);
+                    case "ne" -> !isSame(found);
+                    default -> isSame(found);
+                };
+    }
+
+    private boolean hasUnit(Quantity found) {
+        return system.isEmpty()
+                ? code.isEmpty() || code.equals(found.code()) || code.equals(found.unit())
+                : system.equals(found.system()) && (code.isEmpty() || code.equals(found.code()));
+    }
+
+    /** As far as its digits tell: 5.4 is all from 5.35 to below 5.45. */
+    private boolean isSame(Quantity found) {
+        return !found.reachesBelow(number.subtract(halfDigit()), false)
+                && !found.reachesAbove(number.add(halfDigit()), true);
+    }
+
+    /** Within a tenth. */
+    private boolean isNear(Quantity found) {
+        BigDecimal margin = number.abs().movePointLeft(1).max(halfDigit());
+        return found.reachesAbove(number.subtract(margin), true) && found.reachesBelow(number.add(margin), true);
+    }
+
+    private BigDecimal halfDigit() {
+        return BigDecimal.valueOf(5, number.scale() + 1);
+    }
+}
