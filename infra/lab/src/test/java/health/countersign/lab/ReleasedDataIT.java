@@ -200,10 +200,11 @@ class ReleasedDataIT {
                         entry -> entry.getString("version").equals(change));
     }
 
-    /** The systolic blood pressures that FHIR clients find. */
+    /** The systolic blood pressures that FHIR clients find, also by a parameter that those versions did not have. */
     private static List<Double> found(ConsortiumClients clients, OrganizationId organization) {
         Reply found = clients.retrying()
-                .send(() -> clients.members().of(organization).get("/fhir/Observation?code=8480-6"))
+                .send(() ->
+                        clients.members().of(organization).get("/fhir/Observation?code=8480-6&value-quantity=gt100"))
                 .await();
         assertThat(found.isDone()).as(found.problem()).isTrue();
         return found.json().getJsonArray("entry").stream()

@@ -148,7 +148,7 @@ final class BundlePlanner {
                 if (bundle.isWhole()) {
                     throw Issue.inBundle(problem, List.of(draft.place)).exception();
                 }
-                FhirAnswer.header(problem, "etag").ifPresent(version -> told.add(draft.card));
+                FhirAnswer.header(problem, "etag").map(version -> draft.card).ifPresent(told::add);
                 draft.answer(ResponseEntries.refused(problem));
             }
         }
@@ -157,12 +157,18 @@ final class BundlePlanner {
     /** The id that an entry gets or has here, as far as its request tells. */
     private void name(Draft draft) {
         Entry entry = draft.entry;
+        if (entry.isPatch()) {
+            throw entry.wrong().orElseThrow().exception();
+        }
+        if (entry.method().equals("DELETE")) {
+            throw NotSupported.delete(entry.type()).exception();
+        }
         if (!Set.of("POST", "PUT").contains(entry.method())) {
             throw Problem.of(
                             405,
                             "method-not-allowed",
                             "Method not supported in a Bundle",
-                            "A Bundle supports GET, POST and PUT. Records cannot be deleted.")
+                            "A Bundle supports GET, POST, PUT and PATCH.")
                     .exception();
         }
         FhirRequests.requireSupported(entry.type());

@@ -92,6 +92,10 @@ record BundleRequest(Sender sender, Kind kind, String text, List<Entry> entries)
             return method.equals("PUT");
         }
 
+        boolean isPatch() {
+            return method.equals("PATCH");
+        }
+
         /** The type in its address. */
         String type() {
             return url.split("[/?]", 2)[0];
@@ -101,7 +105,7 @@ record BundleRequest(Sender sender, Kind kind, String text, List<Entry> entries)
         String savedId() {
             String[] parts = url.split("[/?]", 3);
             if (parts.length < 2 || parts[1].isEmpty()) {
-                throw Problems.malformed("The URL of a PUT must have a type and an id, such as Patient/123.")
+                throw Problems.malformed("The URL must have a type and an id, such as Patient/123.")
                         .exception();
             }
             return parts[1];

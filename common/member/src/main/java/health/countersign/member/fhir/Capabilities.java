@@ -13,14 +13,16 @@ import health.countersign.platform.auth.SmartConfiguration;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** What FHIR clients can do here, as a CapabilityStatement: from the tables that answer them. */
 final class Capabilities {
     private static final List<String> READING = List.of("read", "vread", "history-instance", "search-type");
 
-    private static final List<String> WRITING = List.of("create", "update");
+    private static final List<String> WRITING = List.of("create", "update", "patch");
 
     /** These name no patient: they are written in a Bundle with what refers to them. */
     private static final Set<String> ON_CARDS_OF_OTHERS = Set.of(
@@ -37,7 +39,31 @@ final class Capabilities {
     private static final String OAUTH_URIS = "http://fhir-registry.smarthealthit.org/StructureDefinition/oauth-uris";
 
     /** When the tables of types and parameters last changed. */
-    private static final String DATE = "2026-12-19";
+    private static final String DATE = "2026-12-26";
+
+    private static final String OPERATIONS = "http://hl7.org/fhir/OperationDefinition/";
+
+    /** What says how results come, with FHIR's type of each. */
+    private static final Map<String, String> OF_RESULTS = new TreeMap<>(Map.of(
+            "_count",
+            "number",
+            "_sort",
+            "string",
+            "_include",
+            "string",
+            "_revinclude",
+            "string",
+            "_summary",
+            "token",
+            "_elements",
+            "string",
+            "_total",
+            "token",
+            "_has",
+            "special"));
+
+    /** Every organization answers it, whichever sections it reads. */
+    private static final String SIGNED = "Provenance:target";
 
     private final MemberIdentity self;
     private final Validation validation;
@@ -59,11 +85,12 @@ final class Capabilities {
                 .put("url", baseUrl);
         statement.put("fhirVersion", "4.0.1");
         statement.putArray("format").add("json").add("application/fhir+json");
+        statement.putArray("patchFormat").add("application/json-patch+json").add("application/fhir+json");
         ObjectNode rest = statement.putArray("rest").addObject().put("mode", "server");
         String checked = validation == Validation.BASE
                 ? "Resources that are written must meet all of FHIR's base definitions."
                 : "Resources that are written must have FHIR's structure.";
-        rest.put("documentation", checked);
+        rest.put("documentation", checked + " Searches can chain references, forward and by _has.");
         rest.set("security", security(smart));
         ArrayNode resources = rest.putArray("resource");
         SectionTable.r4().types().stream().sorted().forEach(type -> {
@@ -72,6 +99,12 @@ final class Capabilities {
                 resources.add(resource(type, interactions));
             }
         });
+        ArrayNode bundles = rest.putArray("interaction");
+        bundles.addObject().put("code", "batch");
+        bundles.addObject().put("code", "transaction").put("documentation", "About one patient.");
+        ArrayNode parameters = rest.putArray("searchParam");
+        OF_RESULTS.forEach(
+                (name, type) -> parameters.addObject().put("name", name).put("type", type));
         return statement;
     }
 
@@ -111,7 +144,7 @@ final class Capabilities {
         return interactions;
     }
 
-    private static ObjectNode resource(String type, List<String> interactions) {
+    private ObjectNode resource(String type, List<String> interactions) {
         ObjectNode resource = JsonNodeFactory.instance.objectNode().put("type", type);
         ArrayNode codes = resource.putArray("interaction");
         interactions.forEach(code -> codes.addObject().put("code", code));
@@ -122,6 +155,7 @@ final class Capabilities {
             resource.put("conditionalCreate", true);
             resource.put("conditionalUpdate", true);
         }
+        resource.put("conditionalRead", "not-match").put("conditionalDelete", "not-supported");
         includes(resource, type);
         ArrayNode parameters = resource.putArray("searchParam");
         parameter(parameters, "_id", Kind.TOKEN);
@@ -129,16 +163,22 @@ final class Capabilities {
         SearchTable.r4().of(type).values().stream()
                 .sorted((one, other) -> one.name().compareTo(other.name()))
                 .forEach(parameter -> parameter(parameters, parameter.name(), parameter.kind()));
+        ArrayNode operations = resource.putArray("operation");
+        operation(operations, "Resource", "validate");
+        operation(operations, "Resource", "meta");
         if (type.equals("Patient")) {
-            resource.putArray("operation")
-                    .addObject()
-                    .put("name", "everything")
-                    .put("definition", "http://hl7.org/fhir/OperationDefinition/Patient-everything");
+            operation(operations, type, "everything");
+        } else if (type.equals("Observation")) {
+            operation(operations, type, "lastn");
         }
         return resource;
     }
 
-    private static void includes(ObjectNode resource, String type) {
+    private static void operation(ArrayNode operations, String type, String name) {
+        operations.addObject().put("name", name).put("definition", OPERATIONS + type + "-" + name);
+    }
+
+    private void includes(ObjectNode resource, String type) {
         List<String> references = SearchTable.r4().of(type).values().stream()
                 .filter(parameter -> parameter.kind() == Kind.REFERENCE)
                 .map(SearchParameter::name)
@@ -148,7 +188,16 @@ final class Capabilities {
             ArrayNode includes = resource.putArray("searchInclude");
             references.forEach(name -> includes.add(type + ":" + name));
         }
-        resource.putArray("searchRevInclude").add("Provenance:target");
+        ArrayNode reverse = resource.putArray("searchRevInclude");
+        SearchTable.r4().types().stream()
+                .filter(source -> self.reads(SectionTable.r4().sectionOf(source)))
+                .flatMap(source -> SearchTable.r4().of(source).values().stream()
+                        .filter(parameter -> parameter.leadsTo(type))
+                        .map(parameter -> source + ":" + parameter.name()))
+                .filter(include -> !include.equals(SIGNED))
+                .sorted()
+                .forEach(reverse::add);
+        reverse.add(SIGNED);
     }
 
     private static void parameter(ArrayNode parameters, String name, Kind kind) {

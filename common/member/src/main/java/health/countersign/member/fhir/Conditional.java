@@ -56,12 +56,22 @@ final class Conditional {
         SearchQuery.parameters(header.substring(header.indexOf('?') + 1))
                 .forEach(parameter ->
                         parameters.add(Map.entry(parameter.getKey(), references.apply(parameter.getValue()))));
-        if (parameters.isEmpty()) {
+
+        parameters.sort(Comparator.comparing(Map.Entry<String, String>::getKey).thenComparing(Map.Entry::getValue));
+        SearchQuery query = new SearchQuery.Reader(type, false).read(parameters);
+        if (query.isOpen()) {
             throw Problems.malformed("The condition must be a search, such as identifier=system|value.")
                     .exception();
         }
-        parameters.sort(Comparator.comparing(Map.Entry<String, String>::getKey).thenComparing(Map.Entry::getValue));
-        return new SearchQuery.Reader(type, false).read(parameters);
+        // a smaller page would hide a second match
+        return new SearchQuery(
+                query.type(),
+                query.criteria(),
+                query.chains(),
+                query.order(),
+                PageRequest.first(),
+                List.of(),
+                query.applied());
     }
 
     /**
@@ -73,8 +83,9 @@ final class Conditional {
         Resources resources = new Resources(session);
         ReadAccess access = ReadAccess.of(resources, caller, Permission.SEARCH);
         access.require(query.type().orElseThrow());
-        List<ResourceSearch.Match> found =
-                new ResourceSearch(resources, access, baseUrl).find(query).matches();
+        List<ResourceSearch.Match> found = new ResourceSearch(resources, access, Horizon.ALL, baseUrl)
+                .find(query)
+                .matches();
         if (found.size() > 1) {
             throw Problem.of(
                             412, "several-matches", "Multiple matches", "The condition matches more than one resource.")

@@ -3,6 +3,7 @@ package health.countersign.member.fhir;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.Kind;
+import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchText;
 import health.countersign.member.review.FhirReference;
 import health.countersign.member.store.JoinedCards;
@@ -44,6 +45,11 @@ final class Conditions {
                 : reference(criterion);
     }
 
+    /** Whether this parameter finds all that is on the cards of the Patient whom it names. */
+    static boolean isAbout(SearchParameter reference) {
+        return ABOUT.contains(reference.name());
+    }
+
     /** Those with one of these names, be it the one that they have everywhere. */
     private Condition named(String type, Criterion criterion) {
         List<Resource> found = criterion.values().stream()
@@ -58,7 +64,7 @@ final class Conditions {
 
     /** Looks for what refers to entries of this server, or to something outside, in the words of the reference. */
     private Condition reference(Criterion criterion) {
-        boolean about = ABOUT.contains(criterion.parameter().name());
+        boolean about = isAbout(criterion.parameter());
         Set<CardId> whole = new HashSet<>();
         Map<CardId, Set<String>> texts = new HashMap<>();
         List<String> outside = new ArrayList<>();

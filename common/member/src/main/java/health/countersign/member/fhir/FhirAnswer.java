@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ChangeId;
 import health.countersign.platform.http.Answer;
+import health.countersign.platform.http.Gzip;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Future;
@@ -90,6 +91,11 @@ final class FhirAnswer {
             }
         }
         return answer;
+    }
+
+    /** Sends an answer, compressed if the client takes that. */
+    static Future<Void> send(RoutingContext context, Answer answer) {
+        return Gzip.answer(context, answer).compose(packed -> packed.send(context));
     }
 
     /** Answers with what is known of a failure; fails with what is not. */

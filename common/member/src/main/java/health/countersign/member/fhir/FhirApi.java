@@ -1,6 +1,7 @@
 package health.countersign.member.fhir;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.Subset;
 import health.countersign.member.http.CrossOrigin;
 import health.countersign.member.http.MemberApi.Way;
 import health.countersign.member.http.ReadRecorder;
@@ -11,12 +12,13 @@ import health.countersign.member.view.ProposalReport;
 import health.countersign.member.view.Sentences;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.Answer;
-import health.countersign.platform.http.Problems;
+import health.countersign.platform.http.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -29,6 +31,7 @@ public final class FhirApi {
     private final FhirReadApi read;
     private final FhirWriteApi write;
     private final AsyncApi async;
+    private final Operations operations;
 
     /** What the endpoints lead to. */
     public record Inside(
@@ -46,6 +49,7 @@ public final class FhirApi {
         this.write =
                 new FhirWriteApi(work, requests, writer, read, new FhirWriteApi.Tools(recorder, check, inside.clock()));
         this.async = new AsyncApi(work, requests, writer, recorder);
+        this.operations = new Operations(work, requests, read, check);
     }
 
     /** Loads what the settings want for validation. */
@@ -67,18 +71,28 @@ public final class FhirApi {
     /** The endpoints for callers whose token is already checked. */
     public void mount(Router router) {
         async.mount(router);
+        operations.mount(router);
+        NotSupported.mount(router, requests);
         read.mount(router);
         write.mount(router);
     }
 
     private void metadata(RoutingContext context, Optional<SmartConfiguration> smart) {
         ObjectNode statement = capabilities.statement(requests.baseUrl(context), smart);
-        FhirAnswer.of(200, statement).send(context);
+        Subset subset = PageRequest.subset(context.queryParams().entries());
+        String whole = statement.toString();
+        byte[] wanted = subset.of("CapabilityStatement", whole).orElse(whole).getBytes(StandardCharsets.UTF_8);
+        FhirAnswer.send(context, FhirAnswer.of(200, wanted));
     }
 
     private static void smart(RoutingContext context, Optional<SmartConfiguration> smart) {
         JsonObject document = smart.map(known -> new JsonObject(known.document()))
-                .orElseThrow(() -> Problems.notFound().exception());
+                .orElseThrow(() -> Problem.of(
+                                404,
+                                "not-found",
+                                "Not found",
+                                "No issuer of this service has the setting smart.token-endpoint.")
+                        .exception());
         Answer.json(200, document.toBuffer()).send(context);
     }
 }

@@ -1,8 +1,6 @@
 package health.countersign.member.fhir;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.search.DateCondition;
-import health.countersign.fhir.search.SearchException;
 import health.countersign.member.http.Gate;
 import health.countersign.member.http.ReadRecorder;
 import health.countersign.member.identity.MemberIdentity;
@@ -13,21 +11,19 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Future;
-import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 
 /** The endpoints for FHIR clients that read. Whatever tells of a patient is recorded first. */
 final class FhirReadApi {
-    private static final String EVERYTHING = "$everything";
+
     /** How what is read here begins in the record of reads. */
     static final String FHIR = "fhir ";
 
@@ -44,44 +40,34 @@ final class FhirReadApi {
     }
 
     void mount(Router router) {
-        router.get("/fhir/Patient/:id/" + EVERYTHING).handler(this::everything);
-        router.get("/fhir/Patient/:id/%24everything").handler(this::everything);
-        router.get("/fhir/:type/:id/_history/:version")
-                .handler(context -> one(
-                        context,
-                        reader -> reader.read(
-                                FhirRequests.type(context), context.pathParam("id"), context.pathParam("version"))));
-        router.get("/fhir/:type/:id/_history").handler(this::history);
-        router.get("/fhir/:type/:id")
-                .handler(context ->
-                        one(context, reader -> reader.read(FhirRequests.type(context), context.pathParam("id"))));
-        router.get("/fhir/:type").handler(this::search);
-        router.post("/fhir/:type/_search").handler(this::search);
+        for (String path : List.of(":type/:id/_history/:version", ":type/:id/_history", ":type/:id", ":type")) {
+            router.get("/fhir/" + path).handler(this::get);
+        }
+        router.post("/fhir/:type/_search").handler(this::get);
     }
 
-    /** A resource, and what its reader must know beside it. */
-    private record Shown(Rendered resource, List<Gap> gaps) {}
-
-    private void one(RoutingContext context, Function<FhirReader, Rendered> reading) {
-        Caller caller = requests.caller(context);
-        Optional<String> purpose = Purpose.of(context.request());
-        read(context, caller, Permission.READ, reader -> {
-                    Rendered found = reading.apply(reader);
-                    return new Shown(found, reader.gaps(found));
-                })
-                .compose(found -> recorder.record(
-                                caller,
-                                found.resource().card(),
-                                FHIR + found.resource().path(),
-                                purpose)
-                        .map(found))
-                .recover(failure -> missing(caller, path(context), purpose, failure))
-                .compose(found -> answer(context, found).send(context))
-                .onFailure(context::fail);
+    private void get(RoutingContext context) {
+        requests.caller(context);
+        answer(context, FhirRequests.parameters(context)).onFailure(context::fail);
     }
 
-    private static String path(RoutingContext context) {
-        return context.request().path().replaceFirst("^/fhir/", "");
+    /** Answers with what the path of a request names. */
+    Future<Void> answer(RoutingContext context, List<Map.Entry<String, String>> parameters) {
+        List<String> path = NotSupported.path(context.normalizedPath().substring("/fhir".length()));
+        boolean searches = context.request().method().equals(HttpMethod.POST)
+                && path.get(1).equals("_search");
+        ReadRequest request =
+                ReadRequest.of(searches ? path.subList(0, 1) : path, parameters, FhirRequests.isLenient(context));
+        Horizon horizon = Horizon.of(self, Gate.isBehind(context));
+        String known = context.request().getHeader("if-none-match");
+        return read(
+                        requests.caller(context),
+                        request,
+                        horizon,
+                        requests.baseUrl(context),
+                        Purpose.of(context.request()))
+                .compose(result -> work.compute(() -> answer(result, known)))
+                .compose(answer -> FhirAnswer.send(context, answer));
     }
 
     /**
@@ -90,36 +76,28 @@ final class FhirReadApi {
      * @param url below the address of this server
      */
     Future<ObjectNode> entry(Caller caller, String baseUrl, String url, Optional<String> purpose) {
-        int query = url.indexOf('?');
-        String[] path = (query < 0 ? url : url.substring(0, query)).split("/", -1);
-        Horizon horizon = Horizon.of(self, false);
+        String[] parts = url.split("\\?", 2);
+        ReadRequest request = ReadRequest.of(
+                NotSupported.path(parts[0]), SearchQuery.parameters(parts.length > 1 ? parts[1] : ""), false);
         ResponseEntries responses = new ResponseEntries(baseUrl);
-        FhirRequests.requireSupported(path[0]);
-        if (path.length == 1) {
-            SearchQuery search = new SearchQuery.Reader(path[0], false)
-                    .read(SearchQuery.parameters(query < 0 ? "" : url.substring(query + 1)));
-            return work.read(session -> reader(session, caller, Permission.SEARCH, horizon, baseUrl)
-                            .search(search))
-                    .compose(page -> recorder.record(caller, page.cards(), FHIR + page.what(), purpose)
-                            .map(responses.found(page.bundle())));
-        }
-        boolean version = path.length == 4 && path[2].equals("_history");
-        if (query >= 0 || (path.length != 2 && !version)) {
-            throw Problems.malformed("A GET in a Bundle must read one resource or version, or search one type.")
-                    .exception();
-        }
-        return work.read(session -> {
-                    FhirReader reader = reader(session, caller, Permission.READ, horizon, baseUrl);
-                    Rendered found = version ? reader.read(path[0], path[1], path[3]) : reader.read(path[0], path[1]);
-                    return new Shown(found, reader.gaps(found));
-                })
-                .compose(found -> recorder.record(
+        return read(caller, request, Horizon.of(self, false), baseUrl, purpose)
+                .map(result -> result.resource()
+                        .map(found -> responses.read(found, result.page().gaps()))
+                        .orElseGet(() -> responses.found(result.page().bundle())));
+    }
+
+    /** Every way to read leads through here. */
+    private Future<ReadRequest.Result> read(
+            Caller caller, ReadRequest request, Horizon horizon, String baseUrl, Optional<String> purpose) {
+        return work.read(session ->
+                        request.reading().apply(reader(session, caller, request.permission(), horizon, baseUrl)))
+                .compose(result -> recorder.record(
                                 caller,
-                                found.resource().card(),
-                                FHIR + found.resource().path(),
+                                result.page().cards(),
+                                FHIR + result.page().what(),
                                 purpose)
-                        .map(responses.read(found.resource(), found.gaps())))
-                .recover(failure -> missing(caller, path[0] + "/" + path[1], purpose, failure));
+                        .map(result))
+                .recover(failure -> missing(caller, request.path(), purpose, failure));
     }
 
     /** Whoever asks for somebody by an id learns also from the answer that there is nobody. */
@@ -131,99 +109,19 @@ final class FhirReadApi {
         return recorded.compose(v -> Future.failedFuture(failure));
     }
 
-    private static Answer answer(RoutingContext context, Shown shown) {
-        Rendered found = shown.resource();
-        Answer answer = warned(FhirAnswer.of(200, found), shown.gaps());
-        String known = context.request().getHeader("if-none-match");
-        return known != null && known.contains(found.version().hex())
+    /** @param known the versions that the client has; null for none */
+    private static Answer answer(ReadRequest.Result result, String known) {
+        Answer plain = result.resource()
+                .map(found -> FhirAnswer.of(200, found))
+                .orElseGet(() -> FhirAnswer.of(200, result.page().bundle()));
+        List<Gap> gaps = result.page().gaps();
+        Answer answer = gaps.isEmpty() ? plain : plain.with("warning", Gap.warning(gaps));
+        return known != null
+                        && result.resource()
+                                .filter(found -> known.contains(found.version().hex()))
+                                .isPresent()
                 ? new Answer(304, answer.headers(), Buffer.buffer())
                 : answer;
-    }
-
-    private static Answer warned(Answer answer, List<Gap> gaps) {
-        return gaps.isEmpty() ? answer : answer.with("warning", Gap.warning(gaps));
-    }
-
-    private void history(RoutingContext context) {
-        PageRequest page = page(context.queryParams(), Set.of());
-        page(
-                context,
-                Permission.READ,
-                reader -> reader.history(FhirRequests.type(context), context.pathParam("id"), page));
-    }
-
-    private void search(RoutingContext context) {
-        String type = FhirRequests.type(context);
-        SearchQuery query = new SearchQuery.Reader(type, FhirRequests.isLenient(context))
-                .read(parameters(context).entries());
-        page(context, Permission.SEARCH, reader -> reader.search(query));
-    }
-
-    /** Those of the URL and of a form, without what stands in the path. */
-    private static MultiMap parameters(RoutingContext context) {
-        MultiMap parameters = MultiMap.caseInsensitiveMultiMap();
-        parameters.addAll(context.queryParams());
-        parameters.addAll(context.request().formAttributes());
-        return parameters;
-    }
-
-    private void everything(RoutingContext context) {
-        MultiMap parameters = context.queryParams();
-        PageRequest page = page(parameters, Set.of("_type", "_since"));
-        Set<String> types = Optional.ofNullable(parameters.get("_type"))
-                .map(SearchQuery::list)
-                .map(Set::copyOf)
-                .orElse(Set.of());
-        long since = Optional.ofNullable(parameters.get("_since"))
-                .map(FhirReadApi::since)
-                .orElse(Long.MIN_VALUE);
-        String query = SearchQuery.text(parameters.entries());
-        page(
-                context,
-                Permission.SEARCH,
-                reader -> reader.everything(context.pathParam("id"), types, since, page, query));
-    }
-
-    private static long since(String text) {
-        try {
-            return DateCondition.of(text).interval().low();
-        } catch (SearchException noDate) {
-            throw Problems.malformed("'_since': " + noDate.getMessage()).exception();
-        }
-    }
-
-    /** @param more other parameters that are taken */
-    private static PageRequest page(MultiMap parameters, Set<String> more) {
-        PageRequest.Reader reader = new PageRequest.Reader();
-        parameters.forEach((name, value) -> {
-            try {
-                if (!reader.read(name, value) && !more.contains(name) && !SearchQuery.isWithoutEffect(name)) {
-                    throw new SearchException("This parameter is not supported here.");
-                }
-            } catch (SearchException misunderstood) {
-                throw SearchQuery.invalid(name, misunderstood.getMessage());
-            }
-        });
-        return reader.read();
-    }
-
-    private void page(RoutingContext context, Permission permission, Function<FhirReader, FhirReader.Page> reading) {
-        Caller caller = requests.caller(context);
-        Optional<String> purpose = Purpose.of(context.request());
-        read(context, caller, permission, reading)
-                .compose(page -> recorder.record(caller, page.cards(), FHIR + page.what(), purpose)
-                        .map(page))
-                .recover(failure -> missing(caller, path(context), purpose, failure))
-                .compose(page -> work.compute(() -> warned(FhirAnswer.of(200, page.bundle()), page.gaps())))
-                .compose(answer -> answer.send(context))
-                .onFailure(context::fail);
-    }
-
-    private <T> Future<T> read(
-            RoutingContext context, Caller caller, Permission permission, Function<FhirReader, T> reading) {
-        String baseUrl = requests.baseUrl(context);
-        Horizon horizon = Horizon.of(self, Gate.isBehind(context));
-        return work.read(session -> reading.apply(reader(session, caller, permission, horizon, baseUrl)));
     }
 
     /** For those who look at what they have just written. */

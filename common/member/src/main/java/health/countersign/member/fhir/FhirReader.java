@@ -3,6 +3,7 @@ package health.countersign.member.fhir;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.fhir.Subset;
 import health.countersign.member.fhir.ResourceSearch.Found;
 import health.countersign.member.fhir.ResourceSearch.Match;
 import health.countersign.member.store.JoinedCards;
@@ -18,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads and searches for one caller, on one state of the store. */
@@ -120,24 +122,25 @@ final class FhirReader {
     }
 
     /** All versions, the newest first. */
-    Page history(String type, String name, PageRequest page) {
+    Page history(String type, String name, PageRequest page, String parameters) {
         Resource resource = existing(type, name);
         List<Content> versions = resources.versions(resource);
         BundleWriter bundle = new BundleWriter(baseUrl, "history");
-        String path = type + "/" + name + "/_history";
-        bundle.link("self", path);
+        Query query = new Query(type + "/" + name + "/_history?", parameters, List.of(), "history");
+        bundle.link("self", query.self());
         bundle.total(versions.size());
         int begin = page.after().map(after -> place(versions, after) + 1).orElse(0);
         int end = begin;
         while (end < versions.size() && end - begin < page.count() && bundle.length() < PAGE_LENGTH) {
-            bundle.addVersion(renderer.render(resource, versions.get(end)), end == versions.size() - 1);
+            bundle.addVersion(
+                    renderer.render(resource, versions.get(end)).only(page.subset()), end == versions.size() - 1);
             end++;
         }
         if (end > begin && end < versions.size()) {
             Cursor last = new Cursor(List.of(versions.get(end - 1).change().hex()));
-            bundle.link("next", path + "?_count=" + page.count() + "&" + SearchQuery.CURSOR + "=" + last);
+            bundle.link("next", query.from(last));
         }
-        return new Page(bundle.whole(), Set.of(resource.card()), "history", gaps.of(resource));
+        return new Page(bundle.whole(), Set.of(resource.card()), query.recorded(), gaps.of(resource));
     }
 
     private static int place(List<Content> versions, Cursor after) {
@@ -152,18 +155,37 @@ final class FhirReader {
     }
 
     Page search(SearchQuery query) {
+        return search(query, query.type().orElseThrow(), search -> search.find(query));
+    }
+
+    /** The latest Observations of each kind that a search finds. */
+    Page latest(SearchQuery query, int most) {
+        return search(query, "Observation/$lastn", search -> search.latest(query, most));
+    }
+
+    private Page search(SearchQuery query, String path, Function<ResourceSearch, Found> finding) {
         String type = query.type().orElseThrow();
         require(type);
-        Found found = new ResourceSearch(resources, access, baseUrl).find(query);
-        String searched = "search " + type;
+        Found found = finding.apply(new ResourceSearch(resources, access, horizon, baseUrl));
+        String searched = "search " + path;
         Query asked = new Query(
-                type + "?",
+                path + "?",
                 query.text(),
                 query.includes(),
-                found.matches().isEmpty() ? searched + "?" + query.text() : searched);
+                found.matches().isEmpty() ? searched + "?" + query.text() : searched + through(found));
         boolean ofSomebodyElse =
                 access.only(type).isPresent() && found.scope().cards().isEmpty();
         return page(found, query.page(), asked, ofSomebodyElse ? List.of() : gaps.of(query, found));
+    }
+
+    /** Whoever finds a Patient by her diagnoses has learned of these. */
+    private static String through(Found found) {
+        List<String> types = found.scope().trail().steps().stream()
+                .map(Chains.Step::type)
+                .distinct()
+                .sorted()
+                .toList();
+        return types.isEmpty() ? "" : " by " + String.join(", ", types);
     }
 
     /** Everything of a patient that the caller may read. */
@@ -173,7 +195,7 @@ final class FhirReader {
         if (!types.isEmpty() && types.stream().noneMatch(horizon::reads)) {
             types.forEach(horizon::require);
         }
-        Found found = new ResourceSearch(resources, access, baseUrl).everything(cards, types, since, page);
+        Found found = new ResourceSearch(resources, access, horizon, baseUrl).everything(cards, types, since, page);
         Query asked = new Query("Patient/" + patient + "/$everything?", query, List.of(), "$everything");
         return page(found, page, asked, gaps.of(cards, types));
     }
@@ -191,7 +213,7 @@ final class FhirReader {
 
     private Page page(Found found, PageRequest request, Query query, List<Gap> lacking) {
         BundleWriter bundle = new BundleWriter(baseUrl, "searchset");
-        Elements elements = new Elements(request.elements());
+        Subset included = request.subset().included();
         Set<CardId> cards = new LinkedHashSet<>(found.asked());
         List<Resource> page = new ArrayList<>();
         Optional<Cursor> next = found.next();
@@ -201,17 +223,17 @@ final class FhirReader {
             }
             page.add(match.resource());
             cards.add(match.resource().card());
-            bundle.addFound(elements.of(renderer.render(match.resource())), "match");
+            bundle.addFound(renderer.render(match.resource()).only(request.subset()), "match");
         }
         if (page.size() < found.matches().size()) {
             next = Optional.of(found.matches().get(page.size() - 1).place());
         }
         new Includes(resources, access, renderer).of(page, query.includes()).forEach(resource -> {
             cards.add(resource.card());
-            bundle.addFound(renderer.render(resource), "include");
+            bundle.addFound(renderer.render(resource).only(included), "include");
         });
         if (query.includes().stream().anyMatch(Provenances::isWanted)) {
-            provenances.of(page).forEach(provenance -> bundle.addFound(provenance, "include"));
+            provenances.of(page).forEach(provenance -> bundle.addFound(provenance.only(included), "include"));
         }
         bundle.link("self", query.self());
         next.ifPresent(after -> bundle.link("next", query.from(after)));

@@ -7,7 +7,7 @@ import health.countersign.member.http.Requests;
 import health.countersign.member.review.SectionTable;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Bearer;
-import health.countersign.platform.http.JsonBody;
+import health.countersign.platform.http.Gzip;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.Purpose;
@@ -15,8 +15,12 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URI;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What requests of FHIR clients say beside their resources. */
 final class FhirRequests {
@@ -124,19 +128,31 @@ final class FhirRequests {
         return clock.millis() + (wished > 0 ? wished : settings.writeTimeout().toMillis());
     }
 
-    /** The body of a resource; it must be plain JSON. */
-    static byte[] body(RoutingContext context) {
-        String encoding = context.request().getHeader("content-encoding");
-        if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
-            throw Problem.of(415, "compressed", "Compressed", "Send the body uncompressed, without Content-Encoding.")
-                    .exception();
-        }
+    /** What gives the body, on a worker thread; it must be JSON, and may come in gzip. */
+    static Supplier<byte[]> body(RoutingContext context) {
+        Supplier<byte[]> body = Gzip.body(context);
         String type = context.request().getHeader("content-type");
         if (type != null && !type.toLowerCase(Locale.ROOT).contains("json")) {
             throw Problem.of(415, "unsupported-media-type", "Unsupported media type", "Send application/fhir+json.")
                     .exception();
         }
-        return JsonBody.bytes(context);
+        return body;
+    }
+
+    /** The parameters of the URL and of a form, without what stands in the path. */
+    static List<Map.Entry<String, String>> parameters(RoutingContext context) {
+        if (Gzip.isEncoded(context.request()) && isForm(context)) {
+            throw Problem.of(415, "compressed", "Compressed", "Send a form uncompressed, without Content-Encoding.")
+                    .exception();
+        }
+        return Stream.concat(
+                        context.queryParams().entries().stream(), context.request().formAttributes().entries().stream())
+                .toList();
+    }
+
+    static boolean isForm(RoutingContext context) {
+        String type = context.request().getHeader("content-type");
+        return type != null && type.toLowerCase(Locale.ROOT).contains("form");
     }
 
     /** Whether the client would rather have its unknown parameters left out ({@code Prefer: handling=lenient}). */

@@ -12,9 +12,11 @@ import health.countersign.member.http.ReadRecorder;
 import health.countersign.member.identity.Work;
 import health.countersign.member.store.Once.Made;
 import health.countersign.platform.http.Answer;
+import health.countersign.platform.http.Gzip;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.InstantSource;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -61,15 +64,19 @@ final class FhirWriteApi {
     void mount(Router router) {
         router.post("/fhir").handler(context -> {
             Sender sender = requests.sender(context, false);
-            byte[] body = FhirRequests.body(context);
-            write(context, () -> BundleRequest.read(sender, body));
+            Supplier<byte[]> body = FhirRequests.body(context);
+            write(context, () -> BundleRequest.read(sender, body.get()));
         });
         router.post("/fhir/:type")
                 .handler(context -> single(context, "", Conditional.search(context.request()), Optional.empty()));
-        router.put("/fhir/:type")
-                .handler(context -> single(context, "?" + context.request().query(), Optional.empty(), match(context)));
-        router.put("/fhir/:type/:id")
-                .handler(context -> single(context, "/" + context.pathParam("id"), Optional.empty(), match(context)));
+        for (HttpMethod method : List.of(HttpMethod.PUT, HttpMethod.PATCH)) {
+            router.route(method, "/fhir/:type")
+                    .handler(context ->
+                            single(context, "?" + context.request().query(), Optional.empty(), match(context)));
+            router.route(method, "/fhir/:type/:id")
+                    .handler(context ->
+                            single(context, "/" + context.pathParam("id"), Optional.empty(), match(context)));
+        }
     }
 
     private static Optional<String> match(RoutingContext context) {
@@ -79,13 +86,14 @@ final class FhirWriteApi {
     private void single(RoutingContext context, String rest, Optional<String> unless, Optional<String> match) {
         Sender sender = requests.sender(context, true);
         String url = FhirRequests.type(context) + rest;
-        byte[] body = FhirRequests.body(context);
+        Supplier<byte[]> body = FhirRequests.body(context);
         String method = context.request().method().name();
-        write(context, () -> BundleRequest.single(sender, method, url, unless, match, body));
+        write(context, () -> BundleRequest.single(sender, method, url, unless, match, body.get()));
     }
 
     private void write(RoutingContext context, Callable<BundleRequest> reading) {
         work.compute(reading)
+                .compose(this::patched)
                 .compose(this::checked)
                 .compose(bundle -> written(bundle, ATTEMPTS))
                 .compose(this::read)
@@ -93,9 +101,34 @@ final class FhirWriteApi {
                         .compose(v ->
                                 done.run().isUndecided() ? writer.away() : Future.succeededFuture(List.<String>of()))
                         .compose(away -> work.compute(() -> answer(context, done, away)))
+                        .compose(answer -> Gzip.answer(context, answer))
                         .compose(answer -> send(context, done, answer)))
                 .recover(failure -> FhirAnswer.failed(context, failure))
                 .onFailure(context::fail);
+    }
+
+    private Future<BundleRequest> patched(BundleRequest bundle) {
+        if (bundle.entries().stream().noneMatch(Entry::isPatch)) {
+            return Future.succeededFuture(bundle);
+        }
+        Sender sender = bundle.sender();
+        return decided(bundle)
+                .compose(decided -> work.read(session -> new Patches(session, bundle).apply(decided)))
+                .compose(applied -> Future.all(applied.reads().stream()
+                                .map(read -> recorder.record(
+                                        sender.caller(),
+                                        read.cards(),
+                                        FhirReadApi.FHIR + read.what(),
+                                        sender.purpose()))
+                                .toList())
+                        .map(applied.bundle()));
+    }
+
+    /** What was made of the same request, if that came before and has no answer yet. */
+    private Future<Optional<List<Placement>>> decided(BundleRequest bundle) {
+        return writer.made(Claim.request(bundle.sender().caller(), bundle.text()))
+                .compose(made -> work.compute(() ->
+                        made.map(Made::answer).filter(note -> note.length() > 0).map(Placement::read)));
     }
 
     /** One resource after the other, so that a large Bundle does not keep others waiting. */
@@ -104,7 +137,7 @@ final class FhirWriteApi {
         return BundleRun.inTurn(
                         bundle.entries(),
                         entry -> entry.resource()
-                                .filter(resource -> !bundle.sender().lenient())
+                                .filter(resource -> !bundle.sender().lenient() && !entry.isPatch())
                                 .map(check::check)
                                 .orElseGet(() -> Future.succeededFuture(Optional.empty()))
                                 .map(wrong -> {

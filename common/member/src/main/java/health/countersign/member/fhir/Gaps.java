@@ -20,6 +20,7 @@ import health.countersign.member.store.Resource;
 import health.countersign.member.store.Session;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -53,6 +54,9 @@ final class Gaps {
         } else {
             on(lack, found.scope().cards(), type);
         }
+        if (!query.chains().isEmpty()) {
+            along(lack, type, found.scope());
+        }
         List<Resource> page = found.matches().stream().map(Match::resource).toList();
         Set<CardId> shown = page.stream().map(Resource::card).collect(Collectors.toSet());
         query.includes().stream()
@@ -61,6 +65,19 @@ final class Gaps {
                 .filter(SectionTable.r4()::supports)
                 .forEach(along -> on(lack, shown, along));
         return lack.gaps(horizon);
+    }
+
+    /** A chain misses what is missing on its way. */
+    private void along(Lack lack, String type, ResourceSearch.Scope scope) {
+        Set<CardId> cards = new HashSet<>(scope.cards());
+        cards.addAll(scope.trail().about());
+        on(lack, scope.trail().about(), type);
+        for (Chains.Step step : scope.trail().steps()) {
+            on(lack, step.only().orElse(cards), step.type());
+            if (scope.cards().isEmpty() && step.only().isEmpty() && horizon.reads(step.type())) {
+                anywhere(lack, step.type(), step.wanted());
+            }
+        }
     }
 
     /** The types that an include would bring with these resources. */

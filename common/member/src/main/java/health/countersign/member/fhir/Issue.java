@@ -55,7 +55,7 @@ record Issue(String type, String code, String text, Optional<String> expression,
                 .map(violation -> violation.pointer())
                 .filter(path -> !path.isEmpty())
                 .findFirst();
-        return List.of(new Issue(type(problem.status()), problem.code(), problem.detail(), pointer));
+        return List.of(new Issue(type(problem), problem.code(), problem.detail(), pointer));
     }
 
     private static Issue of(Map<?, ?> members) {
@@ -111,6 +111,14 @@ record Issue(String type, String code, String text, Optional<String> expression,
                 code,
                 text,
                 Optional.of(expression.map(inside -> path + "." + inside).orElse(path)));
+    }
+
+    private static String type(Problem problem) {
+        return switch (problem.code()) {
+            case NotSupported.CODE, "type-unsupported" -> "not-supported";
+            case "search-too-wide" -> "too-costly";
+            default -> type(problem.status());
+        };
     }
 
     static String type(int status) {

@@ -1,18 +1,23 @@
 package health.countersign.member.fhir;
 
+import health.countersign.fhir.Subset;
 import health.countersign.fhir.search.SearchException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Which part of what was found a client wants, and how much of it.
  *
  * @param count resources on a page; 0 asks for their number only
  * @param after the last one of the page before
- * @param elements the fields that are wanted, beside those that every resource has; empty for all
+ * @param subset what is wanted of each resource
  */
-record PageRequest(int count, Optional<Cursor> after, boolean total, Set<String> elements) {
+record PageRequest(int count, Optional<Cursor> after, boolean total, Subset subset) {
     private static final int USUAL = 100;
     static final int MOST = 1_000;
 
@@ -21,19 +26,50 @@ record PageRequest(int count, Optional<Cursor> after, boolean total, Set<String>
         return new Reader().read();
     }
 
+    /** @param more other parameters that are taken; any else is refused */
+    static PageRequest of(List<Map.Entry<String, String>> parameters, Predicate<String> more) {
+        Reader reader = new Reader();
+        for (Map.Entry<String, String> parameter : parameters) {
+            String name = parameter.getKey();
+            try {
+                if (!reader.read(name, parameter.getValue())
+                        && !more.test(name)
+                        && !SearchQuery.isWithoutEffect(name)) {
+                    throw new SearchException("This parameter is not supported here.");
+                }
+            } catch (SearchException misunderstood) {
+                throw SearchQuery.invalid(name, misunderstood.getMessage());
+            }
+        }
+        return reader.read();
+    }
+
+    /** What is wanted of a single resource; other parameters mean nothing there. */
+    static Subset subset(List<Map.Entry<String, String>> parameters) {
+        return of(
+                        parameters.stream()
+                                .filter(parameter ->
+                                        Set.of("_summary", "_elements").contains(parameter.getKey()))
+                                .toList(),
+                        name -> false)
+                .subset();
+    }
+
     /** Takes the parameters that are about pages. */
     static final class Reader {
         private int count = USUAL;
         private Optional<Cursor> after = Optional.empty();
         private boolean total;
-        private Set<String> elements = Set.of();
+        private boolean onlyCount;
+        private final Set<String> elements = new HashSet<>();
+        private Subset.Summary summary = Subset.Summary.FALSE;
 
         boolean read(String name, String value) {
             switch (name) {
                 case "_count" -> count = count(value);
                 case SearchQuery.CURSOR -> after = Optional.of(Cursor.read(value));
                 case "_total" -> total = oneOf(value, List.of("none", "estimate", "accurate")) == 2;
-                case "_elements" -> elements = Set.copyOf(SearchQuery.list(value));
+                case "_elements" -> elements.addAll(SearchQuery.list(value));
                 case "_summary" -> summary(value);
                 default -> {
                     return false;
@@ -42,10 +78,11 @@ record PageRequest(int count, Optional<Cursor> after, boolean total, Set<String>
             return true;
         }
 
-        /** The whole resource is a summary too. */
         private void summary(String value) {
             if (oneOf(value, List.of("count", "true", "false", "data", "text")) == 0) {
-                count = 0;
+                onlyCount = true;
+            } else {
+                summary = Subset.Summary.valueOf(value.toUpperCase(Locale.ROOT));
             }
         }
 
@@ -65,7 +102,7 @@ record PageRequest(int count, Optional<Cursor> after, boolean total, Set<String>
         }
 
         PageRequest read() {
-            return new PageRequest(count, after, total, elements);
+            return new PageRequest(onlyCount ? 0 : count, after, total, new Subset(summary, elements));
         }
     }
 }

@@ -2,6 +2,7 @@ package health.countersign.member.fhir;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.fhir.Subset;
 
 /**
  * One version of a resource as clients get it.
@@ -12,5 +13,12 @@ import health.countersign.domain.ChangeId;
 record Rendered(String type, String name, CardId card, ChangeId version, long changed, String json) {
     String path() {
         return type + "/" + name;
+    }
+
+    /** The same with only what a client wants of it. */
+    Rendered only(Subset subset) {
+        return subset.of(type, json)
+                .map(part -> new Rendered(type, name, card, version, changed, part))
+                .orElse(this);
     }
 }

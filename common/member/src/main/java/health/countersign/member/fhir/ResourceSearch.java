@@ -8,6 +8,7 @@ import health.countersign.member.store.Resource.Version;
 import health.countersign.member.store.Resources;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Problems;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -31,8 +33,10 @@ final class ResourceSearch {
     private final Resources resources;
     private final ReadAccess access;
     private final Conditions conditions;
+    private final Horizon horizon;
 
-    ResourceSearch(Resources resources, ReadAccess access, String baseUrl) {
+    ResourceSearch(Resources resources, ReadAccess access, Horizon horizon, String baseUrl) {
+        this.horizon = horizon;
         this.resources = resources;
         this.access = access;
         this.conditions = new Conditions(resources, baseUrl);
@@ -64,6 +68,8 @@ final class ResourceSearch {
         Set<CardId> asked() {
             Set<CardId> cards = new HashSet<>(counted);
             cards.addAll(scope.cards());
+            cards.addAll(scope.trail().about());
+            cards.addAll(scope.trail().abroad());
             return cards;
         }
     }
@@ -73,16 +79,48 @@ final class ResourceSearch {
      *
      * @param cards that it names; empty if it names none that is known
      */
-    record Scope(Set<CardId> cards, Predicate<Resource> wanted) {}
+    record Scope(Set<CardId> cards, Predicate<Resource> wanted, Chains.Trail trail) {
+        Scope(Set<CardId> cards, Predicate<Resource> wanted) {
+            this(cards, wanted, Chains.Trail.NONE);
+        }
+    }
 
     Found find(SearchQuery query) {
+        return find(query, (cards, wanted) -> find(query, cards, wanted));
+    }
+
+    /** The latest of each kind among the Observations of the patients whom a search names. */
+    Found latest(SearchQuery query, int most) {
+        return find(query, (cards, wanted) -> {
+            CardSearch search = new CardSearch(resources, query.type().orElseThrow());
+            List<Resource> all = cards
+                    .orElseThrow(
+                            () -> Problems.malformed("Name a patient, as in $lastn?patient=123&category=vital-signs.")
+                                    .exception())
+                    .stream()
+                    .flatMap(card -> meeting(search.candidates(card, query.criteria()), wanted).stream())
+                    .toList();
+            return sorted(query, new LatestObservations(resources).among(all, most));
+        });
+    }
+
+    /** @param finding gets the cards on which alone there can be matches, if that is known, and all conditions */
+    private Found find(SearchQuery query, BiFunction<Optional<Set<CardId>>, List<Condition>, Found> finding) {
         String type = query.type().orElseThrow();
         List<Condition> wanted = new ArrayList<>();
         access.only(type).ifPresent(cards -> wanted.add(Condition.on(cards)));
         query.criteria().forEach(criterion -> wanted.add(conditions.of(type, criterion)));
-        Optional<Set<CardId>> cards = cards(wanted);
-        Scope scope = new Scope(cards.orElse(Set.of()), resource -> meets(resource, wanted));
-        return find(query, cards, wanted).in(scope);
+        Optional<Set<CardId>> named = cards(wanted);
+        Chains chains = new Chains(resources, access, horizon, conditions);
+        List<Chains.Test> tests =
+                query.chains().stream().map(chain -> chains.of(type, chain)).toList();
+        tests.forEach(test -> wanted.add(new Condition(test.holds(), Optional.empty(), false)));
+        Found found = finding.apply(
+                named.or(() -> tests.stream()
+                        .flatMap(test -> test.cards().get().stream())
+                        .findFirst()),
+                wanted);
+        return found.in(new Scope(named.orElse(Set.of()), resource -> meets(resource, wanted), chains.trail()));
     }
 
     private Found find(SearchQuery query, Optional<Set<CardId>> cards, List<Condition> wanted) {
@@ -97,7 +135,7 @@ final class ResourceSearch {
         if (query.order().isByChange() && !query.page().total() && query.page().count() > 0) {
             return inOrderOfChanges(query, wanted);
         }
-        if (query.criteria().isEmpty() && query.page().count() == 0) {
+        if (query.isOpen() && query.page().count() == 0) {
             return new Found(List.of(), Optional.empty(), OptionalLong.of(resources.count(type)));
         }
         return sorted(query, meeting(all(type), wanted));
@@ -157,18 +195,18 @@ final class ResourceSearch {
 
     private static List<Resource> few(List<Resource> found) {
         if (found.size() > MOST) {
-            throw tooMany();
+            throw tooWide(MOST + " resources");
         }
         return found;
     }
 
-    private static ProblemException tooMany() {
+    /** @param limit a number, and of what */
+    static ProblemException tooWide(String limit) {
         return Problem.of(
                         400,
                         "search-too-wide",
                         "Search too broad",
-                        "The search would examine more than %d resources. Add a patient or other parameters."
-                                .formatted(MOST))
+                        "The search would examine more than " + limit + ". Add a patient or other parameters.")
                 .exception();
     }
 
@@ -234,14 +272,19 @@ final class ResourceSearch {
             return new Found(
                     List.copyOf(matches.subList(0, count)),
                     Optional.of(matches.get(count - 1).place()),
-                    total(query));
+                    total(query, wanted));
         }
-        return new Found(matches, more ? Optional.of(scan.place()) : Optional.empty(), total(query));
+        return new Found(matches, more ? Optional.of(scan.place()) : Optional.empty(), total(query, wanted));
     }
 
-    private OptionalLong total(SearchQuery query) {
-        return query.criteria().isEmpty()
-                ? OptionalLong.of(resources.count(query.type().orElseThrow()))
-                : OptionalLong.empty();
+    /** Empty only where there are more of the type than a search examines. */
+    private OptionalLong total(SearchQuery query, List<Condition> wanted) {
+        String type = query.type().orElseThrow();
+        if (query.isOpen()) {
+            return OptionalLong.of(resources.count(type));
+        }
+        return resources.hasMore(type, MOST)
+                ? OptionalLong.empty()
+                : OptionalLong.of(meeting(all(type), wanted).size());
     }
 }

@@ -1,6 +1,8 @@
 package health.countersign.member.fhir;
 
+import health.countersign.fhir.search.Chain;
 import health.countersign.fhir.search.Criterion;
+import health.countersign.fhir.search.Filter;
 import health.countersign.fhir.search.SearchException;
 import health.countersign.fhir.search.SearchTable;
 import health.countersign.platform.http.ProblemException;
@@ -20,11 +22,13 @@ import java.util.stream.Collectors;
  * What a search asks for (FHIR R4, 3.1.1).
  *
  * @param type of the resources; empty for all of a patient
+ * @param chains what it asks about other resources
  * @param applied the parameters that count, in their order
  */
 record SearchQuery(
         Optional<String> type,
         List<Criterion> criteria,
+        List<Chain> chains,
         SortOrder order,
         PageRequest page,
         List<Include> includes,
@@ -43,6 +47,7 @@ record SearchQuery(
         private final String type;
         private final boolean lenient;
         private final List<Criterion> criteria = new ArrayList<>();
+        private final List<Chain> chains = new ArrayList<>();
         private final List<Include> includes = new ArrayList<>();
         private final List<Map.Entry<String, String>> applied = new ArrayList<>();
         private final PageRequest.Reader page = new PageRequest.Reader();
@@ -66,7 +71,7 @@ record SearchQuery(
                     throw invalid(parameter.getKey(), misunderstood.getMessage());
                 }
             }
-            return new SearchQuery(Optional.of(type), criteria, order, page.read(), includes, applied);
+            return new SearchQuery(Optional.of(type), criteria, chains, order, page.read(), includes, applied);
         }
 
         /** Whether we know it. */
@@ -83,15 +88,24 @@ record SearchQuery(
                 order = SortOrder.of(type, value);
                 return true;
             }
-            Optional<Criterion> criterion = Criterion.of(type, name, value);
-            criterion.ifPresent(criteria::add);
-            return criterion.isPresent();
+            Optional<Filter> filter = Filter.of(type, name, value);
+            filter.ifPresent(this::add);
+            return filter.isPresent();
+        }
+
+        private void add(Filter filter) {
+            if (filter instanceof Chain chain) {
+                chains.add(chain);
+            } else {
+                criteria.add((Criterion) filter);
+            }
         }
 
         private ProblemException unknown(String name) {
             String known = SearchTable.r4().of(type).keySet().stream().sorted().collect(Collectors.joining(", "));
             String detail = name.contains(".") || name.startsWith("_has")
-                    ? "Chained parameters are not supported: search for the other resource first."
+                    ? "A chain must follow reference parameters to a search parameter, as in patient.name or"
+                            + " _has:Observation:patient:code. See /fhir/metadata."
                     : type + " has the search parameters _id, _lastUpdated, " + known + ".";
             return invalid(name, detail);
         }
@@ -101,6 +115,18 @@ record SearchQuery(
     static ProblemException invalid(String name, String detail) {
         String shown = name.matches("[\\w:.-]{1,60}") ? "'" + name + "': " : "";
         return Problems.malformed(shown + detail).exception();
+    }
+
+    /** The same with a parameter of an operation, which its links must have too. */
+    SearchQuery with(String name, String value) {
+        List<Map.Entry<String, String>> all = new ArrayList<>(applied);
+        all.add(Map.entry(name, value));
+        return new SearchQuery(type, criteria, chains, order, page, includes, all);
+    }
+
+    /** Whether it asks for all of its type. */
+    boolean isOpen() {
+        return criteria.isEmpty() && chains.isEmpty();
     }
 
     static boolean isWithoutEffect(String name) {
@@ -128,7 +154,7 @@ record SearchQuery(
                 .toList();
     }
 
-    private static String decoded(String text) {
+    static String decoded(String text) {
         try {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException notEscaped) {

@@ -9,6 +9,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.MalformedException;
 import health.countersign.fhir.JsonEdits;
 import health.countersign.fhir.StructureCheck;
+import health.countersign.fhir.Subset;
 import health.countersign.fhir.ValidationIssue;
 import health.countersign.member.content.Content;
 import health.countersign.member.fhir.BundleRequest.Entry;
@@ -17,6 +18,7 @@ import health.countersign.member.review.FhirJson;
 import health.countersign.member.review.FoundReference;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.Session;
+import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
 import java.util.List;
 import java.util.Set;
@@ -60,6 +62,15 @@ final class WishReader {
                 && entry.condition().isEmpty()
                 && !tree.path("id").asText("").equals(entry.savedId())) {
             throw Problems.malformed("The id in the body differs from the id in the URL.")
+                    .exception();
+        }
+        if (Subset.isPart(tree)) {
+            throw Problem.of(
+                            422,
+                            "subsetted",
+                            "Incomplete resource",
+                            "The resource was read with _summary or _elements, and saving it would lose the rest."
+                                    + " Read all of it, or send a PATCH.")
                     .exception();
         }
         List<ValidationIssue> issues =

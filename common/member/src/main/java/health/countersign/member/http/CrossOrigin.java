@@ -19,11 +19,11 @@ public final class CrossOrigin implements Handler<RoutingContext> {
         }
         context.response()
                 .setStatusCode(204)
-                .putHeader("access-control-allow-methods", "GET, POST, PUT")
+                .putHeader("access-control-allow-methods", "GET, PATCH, POST, PUT")
                 .putHeader(
                         "access-control-allow-headers",
                         "accept, authorization, content-type, if-match, if-none-exist, if-none-match, prefer,"
-                                + " x-purpose-of-use")
+                                + " content-encoding, x-purpose-of-use")
                 .putHeader("access-control-max-age", "86400")
                 .end();
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -34,6 +35,11 @@ public final class FhirJson {
         JsonNode tree;
         try {
             tree = MAPPER.readTree(body);
+        } catch (StreamConstraintsException e) {
+            throw new MalformedException(
+                    "",
+                    "beyond the limit of %d levels of nesting, or of %d digits in a number"
+                            .formatted(MAX_DEPTH, StreamReadConstraints.DEFAULT_MAX_NUM_LEN));
         } catch (JsonProcessingException e) {
             throw new MalformedException("", "syntax error (line " + line(e) + ")");
         } catch (IOException e) {

@@ -16,6 +16,7 @@ import health.countersign.member.store.Entries.Stored;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -63,8 +64,9 @@ public final class ResourceIndex {
         session.update(
                 "DELETE FROM resources WHERE card = ? AND id = ? AND type = ?", card.value(), entry.id(), entry.type());
         session.update(
-                "INSERT INTO resources (ord, place, type, name, card, id, height, search, everywhere, on_card) VALUES"
-                        + " ((SELECT ord FROM proposals WHERE change_id = ?), ?, ?, ?, ?, ?, ?, ?, ?, 1)",
+                "INSERT INTO resources (ord, place, type, name, card, id, height, search, everywhere, on_card,"
+                        + " edition) VALUES ((SELECT ord FROM proposals WHERE change_id = ?),"
+                        + " ?, ?, ?, ?, ?, ?, ?, ?, 1, 1)",
                 entry.change().hex(),
                 entry.place(),
                 entry.type(),
@@ -77,13 +79,15 @@ public final class ResourceIndex {
         session.updateEach(
                 "INSERT INTO resource_keys (key, ord, place) VALUES"
                         + " (?, (SELECT ord FROM proposals WHERE change_id = ?), ?) ON CONFLICT DO NOTHING",
-                Stream.of(
-                                SearchKeys.of(entry.type(), values),
-                                CardKeys.of(card.value(), entry.type(), values),
-                                SearchKeys.abroad(values))
-                        .flatMap(keys -> keys)
+                keys(card, entry.type(), values)
                         .map(key -> new Object[] {key, entry.change().hex(), entry.place()})
                         .toList());
+    }
+
+    private static Stream<String> keys(CardId card, String type, SearchValues values) {
+        return Stream.of(
+                        SearchKeys.of(type, values), CardKeys.of(card.value(), type, values), SearchKeys.abroad(values))
+                .flatMap(keys -> keys);
     }
 
     /** A new entry under the id that it would keep, or under another if it is one that others count with. */
@@ -174,13 +178,14 @@ public final class ResourceIndex {
     }
 
     /**
-     * Completes what an earlier version of this program listed: with the keys of its cards, and its name everywhere.
+     * Completes what an earlier version of this program listed: with its name everywhere, and with the values and
+     * keys of all search parameters.
      *
      * @return whether there may be more
      */
     public boolean complete() {
         boolean moreNames = addNames();
-        boolean moreKeys = addCardKeys();
+        boolean moreKeys = addValues();
         return moreNames || moreKeys;
     }
 
@@ -201,28 +206,25 @@ public final class ResourceIndex {
         return some.size() == ENTRIES_AT_ONCE;
     }
 
-    private boolean addCardKeys() {
+    private boolean addValues() {
         List<Resource> some = session.list(
-                "SELECT " + Resource.COLUMNS + " FROM resources r WHERE r.on_card = 0 LIMIT ?",
+                "SELECT " + Resource.COLUMNS + " FROM resources r WHERE r.edition = 0 LIMIT ?",
                 Resource::row,
                 ENTRIES_AT_ONCE);
+        Resources resources = new Resources(session);
+        List<Object[]> keys = new ArrayList<>();
+        List<Object[]> rows = new ArrayList<>();
+        for (Resource resource : some) {
+            Resource.Version version = resource.version();
+            SearchValues values =
+                    SearchValues.of(read(resources.content(resource).body()));
+            keys(resource.card(), resource.type(), values)
+                    .forEach(key -> keys.add(new Object[] {key, version.ord(), version.place()}));
+            rows.add(new Object[] {values.text(), version.ord(), version.place()});
+        }
+        session.updateEach("INSERT INTO resource_keys (key, ord, place) VALUES (?, ?, ?) ON CONFLICT DO NOTHING", keys);
         session.updateEach(
-                "INSERT INTO resource_keys (key, ord, place) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
-                some.stream()
-                        .flatMap(resource -> CardKeys.of(resource.card().value(), resource.type(), resource.search())
-                                .map(key -> new Object[] {
-                                    key,
-                                    resource.version().ord(),
-                                    resource.version().place()
-                                }))
-                        .toList());
-        session.updateEach(
-                "UPDATE resources SET on_card = 1 WHERE ord = ? AND place = ?",
-                some.stream()
-                        .map(resource -> new Object[] {
-                            resource.version().ord(), resource.version().place()
-                        })
-                        .toList());
+                "UPDATE resources SET search = ?, on_card = 1, edition = 1 WHERE ord = ? AND place = ?", rows);
         return some.size() == ENTRIES_AT_ONCE;
     }
 

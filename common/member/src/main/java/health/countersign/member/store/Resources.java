@@ -234,6 +234,11 @@ public final class Resources {
                 .orElseThrow();
     }
 
+    /** Whether there are more than so many of a type; it does not count them all. */
+    public boolean hasMore(String type, int than) {
+        return session.exists("SELECT 1 FROM resources WHERE type = ? LIMIT 1 OFFSET ?", type, than);
+    }
+
     /** What the current version says. */
     public Content content(Resource resource) {
         return session.one(

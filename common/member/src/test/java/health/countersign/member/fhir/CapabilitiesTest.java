@@ -34,6 +34,28 @@ class CapabilitiesTest {
     }
 
     @Test
+    void allThatWorksIsSaid() throws Exception {
+        JsonNode rest = statement("hospital-a").at("/rest/0");
+        JsonNode patient = rest.path("resource")
+                .valueStream()
+                .filter(each -> each.path("type").asText().equals("Patient"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(rest.path("interaction").findValuesAsText("code")).containsExactly("batch", "transaction");
+        assertThat(patient.path("interaction").findValuesAsText("code")).contains("patch");
+        assertThat(patient.path("conditionalCreate").asBoolean()).isTrue();
+        assertThat(patient.path("operation").findValuesAsText("name"))
+                .containsExactly("validate", "meta", "everything");
+        assertThat(patient.path("searchParam").findValuesAsText("name")).contains("race", "death-date");
+        assertThat(patient.path("searchRevInclude"))
+                .extracting(JsonNode::asText)
+                .contains("Observation:patient", "Provenance:target")
+                .doesNotContain("Observation:encounter")
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void whereAppsLogInIsSaidWhereItIsKnown() throws Exception {
         JsonNode security = statement("hospital-a").at("/rest/0/security");
 

@@ -127,7 +127,7 @@ class CardSearchTest {
         return village.house("hospital-a").database().read(session -> {
             Resources resources = new Resources(session);
             ReadAccess access = ReadAccess.of(resources, caller, Permission.SEARCH);
-            return new ResourceSearch(resources, access, "https://records.example.org/fhir").find(query);
+            return new ResourceSearch(resources, access, Horizon.ALL, "https://records.example.org/fhir").find(query);
         });
     }
 }

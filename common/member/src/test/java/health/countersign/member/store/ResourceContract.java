@@ -142,7 +142,7 @@ abstract class ResourceContract extends PatientIndexContract {
             new Given(1, CARD, "1", SELF, 5, "same").put(session);
             new Given(2, SECOND, "2", SELF, 5, "same").put(session);
             session.update("DELETE FROM resource_keys");
-            session.update("UPDATE resources SET on_card = 0, everywhere = NULL");
+            session.update("UPDATE resources SET on_card = 0, edition = 0, everywhere = NULL");
             return null;
         });
         boolean before = database.read(session -> new Resources(session).hasKeys(CARD, "Condition"));
@@ -159,6 +159,26 @@ abstract class ResourceContract extends PatientIndexContract {
         assertThat(after).isTrue();
         assertThat(found).extracting(Resource::id).containsExactly("1");
         assertThat(find(ResourceIndex.everywhere(CARD, "Condition", "1"))).isEqualTo(find("1"));
+    }
+
+    @Test
+    void whatAnEarlierVersionListedIsFoundByParametersThatItDidNotKnow() throws Exception {
+        write(session -> {
+            new Given(1, CARD, "1", SELF, 5, "same").put(session);
+            return null;
+        });
+        Resource listed = find("1").orElseThrow();
+        write(session -> session.update("UPDATE resources SET search = '', edition = 0")
+                + session.update("DELETE FROM resource_keys"));
+
+        database.write(session -> new ResourceIndex(session, SELF).complete()).get();
+
+        assertThat(listed("same")).containsExactly(listed);
+        assertThat(sorted(true, Optional.empty())).containsExactly("1");
+        assertThat(database.<Boolean>read(session -> new Resources(session).hasMore("Condition", 0)))
+                .isTrue();
+        assertThat(database.<Boolean>read(session -> new Resources(session).hasMore("Condition", 1)))
+                .isFalse();
     }
 
     @Test

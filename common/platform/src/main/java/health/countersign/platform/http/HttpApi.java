@@ -14,7 +14,10 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,7 +35,7 @@ public final class HttpApi {
     private static final Pattern NO_ESCAPE = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
     /** Of the request line, and of all headers together: a cursor of 256 lanes has room in either. */
-    private static final int MAX_HEAD_BYTES = 24 * 1024;
+    static final int MAX_HEAD_BYTES = 24 * 1024;
 
     /** More than a service has streams; each takes some ten kilobytes. */
     private static final int MAX_CONNECTIONS = 4_000;
@@ -48,6 +51,11 @@ public final class HttpApi {
 
     /** Where it keeps whom to ask what is away. */
     private static final String AWAY = HttpApi.class.getName();
+
+    /** Where it keeps how long its body may be. */
+    private static final String BODY_LIMIT = HttpSettings.class.getName();
+
+    private static final int MAX_FORM_FIELDS = 256;
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpApi.class);
 
@@ -76,6 +84,7 @@ public final class HttpApi {
                             .filter(form -> context.request().path().startsWith(form.getKey()))
                             .forEach(form -> context.put(FORM, form.getValue()));
                     context.put(AWAY, away);
+                    context.put(BODY_LIMIT, settings.bodyLimit());
                     begin(context, settings);
                 })
                 .failureHandler(HttpApi::fail);
@@ -91,6 +100,8 @@ public final class HttpApi {
                 .setIdleTimeout((int) settings.idle().toSeconds())
                 .setMaxInitialLineLength(MAX_HEAD_BYTES)
                 .setMaxHeaderSize(MAX_HEAD_BYTES)
+                .setMaxFormAttributeSize(MAX_HEAD_BYTES)
+                .setMaxFormFields(MAX_FORM_FIELDS)
                 .setHttp2ClearTextEnabled(false) // a change to HTTP/2 amid a body loses the answer to it
                 .setDecompressionSupported(false)
                 .setPerFrameWebSocketCompressionSupported(false)
@@ -153,6 +164,11 @@ public final class HttpApi {
         Deadline.lift(context);
     }
 
+    /** How many bytes the body of this request may have. */
+    static int bodyLimit(RoutingContext context) {
+        return context.get(BODY_LIMIT);
+    }
+
     private static void begin(RoutingContext context, HttpSettings settings) {
         String traceId = Trace.begin(context);
         context.response()
@@ -170,7 +186,7 @@ public final class HttpApi {
 
     private static void fail(RoutingContext context) {
         Throwable failure = context.failure();
-        Problem problem = Problems.of(failure, context.statusCode());
+        Problem problem = limit(context).orElseGet(() -> Problems.of(failure, context.statusCode()));
         if (problem.status() == 500) {
             LOG.atError()
                     .addKeyValue("traceId", Trace.of(context))
@@ -183,6 +199,22 @@ public final class HttpApi {
         } else {
             answer(context, problem);
         }
+    }
+
+    /** Vert.x does not say which of its limits a body has hit. */
+    private static Optional<Problem> limit(RoutingContext context) {
+        if (context.failure() == null && context.statusCode() == 413) {
+            return Optional.of(Problems.bodyTooLarge("The request body", bodyLimit(context)));
+        }
+        String type = Objects.requireNonNullElse(context.request().getHeader("content-type"), "");
+        boolean form = context.statusCode() == 400
+                && !(context.failure() instanceof ProblemException)
+                && type.toLowerCase(Locale.ROOT).startsWith("application/x-www-form-urlencoded");
+        return form && context.failure() != null
+                ? Optional.of(Problems.malformed(
+                        "The form is malformed, or beyond the limits of %d fields and %d bytes for each."
+                                .formatted(MAX_FORM_FIELDS, MAX_HEAD_BYTES)))
+                : Optional.empty();
     }
 
     private static void answer(RoutingContext context, Problem problem) {

@@ -1,8 +1,10 @@
 package health.countersign.platform.http;
 
 import health.countersign.domain.MalformedException;
+import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.platform.log.AppendFailedException;
+import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.RecordTooLargeException;
 import io.vertx.ext.web.handler.HttpException;
 import java.util.List;
@@ -37,6 +39,11 @@ public final class Problems {
         return Problem.of(413, "too-large", "Request too large", detail);
     }
 
+    /** @param what such as "The request body" */
+    static Problem bodyTooLarge(String what, int limit) {
+        return tooLarge("%s is longer than the limit of %d bytes (setting http.body-limit).".formatted(what, limit));
+    }
+
     public static Problem unavailable(String detail) {
         return Problem.of(503, "unavailable", "Service unavailable", detail).retry();
     }
@@ -53,15 +60,19 @@ public final class Problems {
         }
         if (failure instanceof MalformedJsonException malformed) {
             return malformed.reason() == MalformedJsonException.Reason.TOO_LONG
-                    ? tooLarge("The request body is too large.")
+                    ? tooLarge("The request body is longer than the limit of " + JsonLimits.BODY.bytes()
+                            + " bytes for JSON.")
                     : malformed("The request body is not valid JSON: " + malformed.getMessage() + ".");
         }
         if (failure instanceof MalformedException malformed) {
             return malformed("The request body does not match the schema. See 'violations' for the field.")
                     .with(List.of(new RequestViolation(malformed.pointer(), "shape")));
         }
-        if (failure instanceof RecordTooLargeException) {
-            return tooLarge("The change exceeds the maximum size. Split it into several changes.");
+        if (failure instanceof RecordTooLargeException large) {
+            return tooLarge(
+                    "The change has %d bytes when it is encrypted and encoded, and the limit for one change is %d."
+                                    .formatted(large.size(), EventLog.MAX_RECORD_BYTES)
+                            + " Send fewer or smaller resources in one change.");
         }
         if (failure instanceof AppendFailedException) {
             return unavailable(
@@ -92,7 +103,12 @@ public final class Problems {
                         .retry();
             case 413 -> tooLarge("The request body is too large.");
             case 414, 431 ->
-                Problem.of(status, "too-large", "Request too large", "The request line or a header is too long.");
+                Problem.of(
+                        status,
+                        "too-large",
+                        "Request too large",
+                        "The request line, or all headers together, are longer than the limit of "
+                                + HttpApi.MAX_HEAD_BYTES + " bytes.");
             case 415 -> Problem.of(415, "unsupported-media-type", "Unsupported media type", "Send application/json.");
             case 503 -> unavailable("Try again later.");
             case 504 ->

@@ -43,7 +43,9 @@ class JdkClientTest {
     void aBodyThatIsTooLongIsAnsweredAndTheNextOneIsRead() throws Exception {
         HttpClient client = HttpClient.newHttpClient();
         for (int n = 0; n < 5; n++) {
-            assertThat(post(client, LIMIT + 1).statusCode()).isEqualTo(413);
+            HttpResponse<String> refused = post(client, LIMIT + 1);
+            assertThat(refused.statusCode()).isEqualTo(413);
+            assertThat(refused.body()).contains("limit of " + LIMIT + " bytes", "http.body-limit");
             assertThat(post(client, 1_000).body()).isEqualTo("read 1000");
         }
     }

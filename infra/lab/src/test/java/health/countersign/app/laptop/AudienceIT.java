@@ -38,6 +38,9 @@ class AudienceIT {
             String own = issuer.token(HOSPITAL, "somebody", Scopes.ALL);
             String shown = issuer.tokenAt(INSURER, HOSPITAL, "somebody", Scopes.ALL);
 
+            assertThat(status(hospital, "/fhir/.well-known/smart-configuration", "none"))
+                    .as("where tokens are is told to anybody")
+                    .isEqualTo(200);
             assertThat(status(hospital, "/v1/cards", own)).isEqualTo(200);
             assertThat(status(addresses.notification(), "/v1/consortium", own)).isEqualTo(200);
             assertThat(status(insurer, "/v1/cards", own)).isEqualTo(401);

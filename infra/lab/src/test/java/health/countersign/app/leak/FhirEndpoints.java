@@ -50,16 +50,34 @@ final class FhirEndpoints {
                 () -> TYPES.forEach(
                         type -> search(own, type, reads.test(SectionTable.r4().sectionOf(type)) ? 200 : 403)));
         rows.put("POST /fhir/:type/_search", () -> own.at(HttpMethod.POST, "/fhir/Patient/_search", 200));
-        for (String route : List.of("", "/_history", "/_history/:version", "/$everything", "/%24everything")) {
-            String type = route.contains("everything") ? "Patient" : ":type";
+        for (String route : List.of("", "/_history", "/_history/:version")) {
             String path = NOBODY + route.replace(":version", "1");
-            rows.put("GET /fhir/" + type + "/:id" + route, () -> own.at(HttpMethod.GET, path, 404));
+            rows.put("GET /fhir/:type/:id" + route, () -> own.at(HttpMethod.GET, path, 404));
         }
         rows.put("POST /fhir/:type", () -> own.at(HttpMethod.POST, "/fhir/Patient", 400));
         rows.put("PUT /fhir/:type", () -> own.at(HttpMethod.PUT, "/fhir/Patient?identifier=nobody", 400));
         rows.put("PUT /fhir/:type/:id", () -> own.at(HttpMethod.PUT, NOBODY, 400));
+        rows.put("PATCH /fhir/:type", () -> own.at(HttpMethod.PATCH, "/fhir/Patient?identifier=nobody", 404));
+        rows.put("PATCH /fhir/:type/:id", () -> own.at(HttpMethod.PATCH, NOBODY, 404));
+        List.of("$", "%24").forEach(dollar -> operations(rows, own, dollar, reads.test(Section.MEDICAL)));
         rows.put("POST /fhir", () -> own.at(HttpMethod.POST, "/fhir", 400));
         return rows;
+    }
+
+    private static void operations(Map<String, Runnable> rows, Asked own, String dollar, boolean medical) {
+        for (HttpMethod method : List.of(HttpMethod.GET, HttpMethod.POST)) {
+            String latest = "/fhir/Observation/" + dollar + "lastn";
+            rows.put(method + " " + latest, () -> own.at(method, latest + "?patient=nobody", medical ? 200 : 403));
+            rows.put(
+                    method + " /fhir/Patient/:id/" + dollar + "everything",
+                    () -> own.at(method, NOBODY + "/" + dollar + "everything", 404));
+            rows.put(
+                    method + " /fhir/:type/:id/" + dollar + "meta",
+                    () -> own.at(method, NOBODY + "/" + dollar + "meta", 404));
+        }
+        String validate = "/" + dollar + "validate";
+        rows.put("POST /fhir/:type" + validate, () -> own.at(HttpMethod.POST, "/fhir/Patient" + validate, 400));
+        rows.put("POST /fhir/:type/:id" + validate, () -> own.at(HttpMethod.POST, NOBODY + validate, 400));
     }
 
     private static void search(Asked own, String type, int status) {

@@ -1,0 +1,130 @@
+package health.countersign.platform.http;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/** Bodies with {@code Content-Encoding: gzip}, for the endpoints that want them. */
+public final class Gzip {
+    /** Less fits into one packet as it is. */
+    private static final int SMALLEST = 1_024;
+
+    /** The JDK's reader calls itself once more for each member that is empty. */
+    private static final int MOST_EMPTY_MEMBERS = 100;
+
+    private static final String ENCODING = "content-encoding";
+    private static final Set<String> NAMES = Set.of("gzip", "x-gzip");
+    private static final Pattern REFUSED = Pattern.compile(".*;q=0(\\.0*)?");
+
+    private Gzip() {}
+
+    /** The answer as its caller takes it; it is compressed on a worker thread. */
+    public static Future<Answer> answer(RoutingContext context, Answer answer) {
+        if (answer.body().length() < SMALLEST) {
+            return Future.succeededFuture(answer);
+        }
+        Answer varying = answer.with("vary", "accept-encoding");
+        return isAccepted(context.request())
+                ? context.vertx()
+                        .executeBlocking(
+                                () -> new Answer(
+                                        answer.status(),
+                                        varying.with(ENCODING, "gzip").headers(),
+                                        deflated(answer.body())),
+                                false)
+                : Future.succeededFuture(varying);
+    }
+
+    private static boolean isAccepted(HttpServerRequest request) {
+        return request.headers().getAll("accept-encoding").stream()
+                .flatMap(header -> Stream.of(
+                        header.replace(" ", "").toLowerCase(Locale.ROOT).split(",", -1)))
+                .anyMatch(coding -> coding.split(";", 2)[0].equals("gzip")
+                        && !REFUSED.matcher(coding).matches());
+    }
+
+    private static Buffer deflated(Buffer body) throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(packed, SMALLEST * 8)) {
+            out.write(body.getBytes());
+        }
+        return Buffer.buffer(packed.toByteArray());
+    }
+
+    /** Whether a request says that its body is encoded in any way. */
+    public static boolean isEncoded(HttpServerRequest request) {
+        return !encoding(request).isEmpty() && !encoding(request).equals("identity");
+    }
+
+    private static String encoding(HttpServerRequest request) {
+        return String.join(",", request.headers().getAll(ENCODING)).strip().toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * What gives the plain body of a request, on a worker thread. That fails with 400 if the body is damaged, and with
+     * 413 as soon as it is longer than a plain body may be.
+     *
+     * @throws ProblemException 415 for other encodings
+     */
+    public static Supplier<byte[]> body(RoutingContext context) {
+        byte[] sent = JsonBody.bytes(context);
+        if (!isEncoded(context.request())) {
+            return () -> sent;
+        }
+        if (!NAMES.contains(encoding(context.request()))) {
+            throw Problem.of(
+                            415,
+                            "compressed",
+                            "Compressed",
+                            "Send the body with Content-Encoding gzip, or uncompressed.")
+                    .exception();
+        }
+        int limit = HttpApi.bodyLimit(context);
+        return () -> sent.length == 0 ? sent : inflated(sent, limit);
+    }
+
+    private static byte[] inflated(byte[] packed, int limit) {
+        try (InputStream in = new Members(packed)) {
+            byte[] plain = in.readNBytes(limit);
+            if (in.read() >= 0) {
+                throw Problems.bodyTooLarge("The decompressed request body", limit)
+                        .exception();
+            }
+            return plain;
+        } catch (IOException damaged) {
+            throw Problems.malformed("Content-Encoding says gzip, but the body is no gzip, or is damaged.")
+                    .exception();
+        }
+    }
+
+    /** Reads all members of a body, but not any number of empty ones. */
+    private static final class Members extends GZIPInputStream {
+        private int empty;
+
+        Members(byte[] packed) throws IOException {
+            super(new ByteArrayInputStream(packed));
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            if (++empty > MOST_EMPTY_MEMBERS) {
+                throw new IOException("too many empty members");
+            }
+            int read = super.read(buffer, offset, length);
+            empty = 0;
+            return read;
+        }
+    }
+}
