@@ -19,6 +19,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -60,6 +61,20 @@ final class CitationSource {
         return client.get(owner, path(query), headers(query))
                 .map(reply -> read(owner, query, reply))
                 .otherwise(failure -> Given.away(owner, failure.getMessage()));
+    }
+
+    /** Fails with the cause if the organization is away, is not upgraded, or does not tell. */
+    Future<List<Visit>> visits(OrganizationId owner, CardId card, VisitQuery query, Optional<String> purpose) {
+        return client.get(
+                        owner,
+                        "/v1/cards/%s/visits?%s".formatted(card.value(), query.text()),
+                        purpose.map(stated -> Map.of("x-purpose-of-use", stated))
+                                .orElse(Map.of()))
+                .compose(reply -> reply.status() == 200
+                        ? Future.succeededFuture(
+                                Visit.listOf(StrictJson.read(reply.body().getBytes(), LIMITS)))
+                        : Future.failedFuture("its service returned HTTP status " + reply.status()))
+                .recover(failure -> Future.failedFuture(owner + ": " + failure.getMessage()));
     }
 
     private static String path(Query query) {

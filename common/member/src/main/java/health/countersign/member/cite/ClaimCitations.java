@@ -92,6 +92,26 @@ public final class ClaimCitations {
         });
     }
 
+    /** The visits that a bill can be for, from the first organization that reads them and answers. */
+    public Future<List<Visit>> visits(CardId card, VisitQuery query, Optional<String> purpose) {
+        return work.read(session -> authors(session, card)).compose(authors -> {
+            Future<List<Visit>> found =
+                    Future.failedFuture("'auth.outbound.services' has no service of an organization that reads them");
+            for (OrganizationId author : authors) {
+                if (source.filter(others -> others.knows(author)).isPresent()) {
+                    found = found.recover(away -> source.orElseThrow().visits(author, card, query, purpose));
+                }
+            }
+            return found.recover(away -> Future.failedFuture(Problem.of(
+                            503,
+                            "citation-missing",
+                            "Citation of the billed care missing",
+                            "The visits cannot be looked for: %s. Try again.".formatted(away.getMessage()))
+                    .retry()
+                    .exception()));
+        });
+    }
+
     /** Of what this organization reads itself; what is not confirmed stays uncited, and reviewers judge that. */
     private List<Citation> own(Session session, CardId card, Set<FhirReference> references) {
         Entries entries = new Entries(session);

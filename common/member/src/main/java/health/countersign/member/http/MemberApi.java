@@ -27,6 +27,7 @@ public final class MemberApi {
     private final TraceApi trace;
     private final NamelessReadsApi namelessReads;
     private final CitationApi cite;
+    private final VisitApi visits;
     private final ProofApi prove;
     private final AmendmentApi amendments;
     private final EpochApi epochs;
@@ -63,6 +64,7 @@ public final class MemberApi {
         this.trace = new TraceApi(self, work, new ProposalReport(self, inside.sentences()), recorder);
         this.namelessReads = new NamelessReadsApi(self, work, inside.elsewhere().reads(), recorder);
         this.cite = new CitationApi(self, work, inside.arrivals(), clock, recorder);
+        this.visits = new VisitApi(self, work, inside.way().citations(), recorder);
         this.prove = new ProofApi(self, work, inside.ledger(), recorder);
         this.amendments = new AmendmentApi(inside, recorder);
         this.epochs = new EpochApi(self, work, inside.amendments());
@@ -94,6 +96,7 @@ public final class MemberApi {
         trace.mount(router);
         namelessReads.mount(router);
         cite.mount(router);
+        visits.mount(router);
         prove.mount(router);
         amendments.mount(router);
         epochs.mount(router);

@@ -473,6 +473,74 @@ paths:
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
 
+  /v1/cards/{card}/visits:
+    parameters: [$ref: "#/components/parameters/Card"]
+    get:
+      operationId: findVisits
+      tags: [Citations]
+      summary: Find the visit that a bill is for
+      description: |
+        Returns the visits of these days with one of the providers, on this card and those joined with it. Of several,
+        only those count that have the `number`, then those of the first provider, then those that last through all the
+        days. Parties of the card can ask that write claims or read care. A service that reads no care asks those that
+        do, for its own callers. Each question is recorded like a citation. Callers of this organization need the scope
+        `cards:write`, and those of others `citations:read`.
+      security: [{token: ["cards:write"]}, {token: ["citations:read"]}]
+      parameters:
+        - name: from
+          in: query
+          required: true
+          description: The first day.
+          schema: {type: string, format: date}
+          example: "2026-03-09"
+        - name: to
+          in: query
+          description: The last day, at most 366 days later. Without it, the first day.
+          schema: {type: string, format: date}
+        - name: zone
+          in: query
+          description: The time zone of these days, for visits whose times are written in UTC.
+          schema: {type: string, default: UTC}
+          example: America/Chicago
+        - name: provider
+          in: query
+          description: |
+            An identifier of a practitioner, an organization or a location that the visit names, as `system|value`. The
+            most specific comes first. This or `author` is required.
+          schema: {type: array, maxItems: 10, items: {type: string}}
+          example: ["http://hl7.org/fhir/sid/us-npi|1234567893"]
+        - name: author
+          in: query
+          description: A member that wrote the visit. It counts like a last provider.
+          schema: {type: string}
+        - name: number
+          in: query
+          description: The value of an identifier of the visit, or its `reference`.
+          schema: {type: string}
+        - $ref: "#/components/parameters/Purpose"
+      responses:
+        "200":
+          description: The visits that fit, the earliest first.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [visits]
+                properties:
+                  visits:
+                    type: array
+                    items:
+                      type: object
+                      required: [reference, start]
+                      properties:
+                        reference: {type: string, description: How a claim names the visit at any organization.}
+                        start: {type: string, description: When the visit began.}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
   /v1/cards/{card}/citation:
     parameters: [$ref: "#/components/parameters/Card"]
     get:

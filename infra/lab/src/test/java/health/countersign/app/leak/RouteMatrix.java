@@ -84,6 +84,7 @@ public final class RouteMatrix {
         addConsortium();
         known.put("GET /v1/cards/:card/changes/:change/citation", this::cited);
         known.put("GET /v1/cards/:card/citation", this::referred);
+        known.put("GET /v1/cards/:card/visits", this::visits);
         known.putAll(FhirEndpoints.rows(
                 (method, path, status) -> visitors.forEach(visitor -> add(visitor, method, path, status)),
                 this::own,
@@ -223,6 +224,26 @@ public final class RouteMatrix {
                 add(visitor, HttpMethod.GET, path + LEAVES, citation(change, visitor, false, 409));
             }
         }
+    }
+
+    /** For whoever may cite care; a service that reads none answers its own people only. */
+    private void visits() {
+        kinds().forEach((parties, card) -> {
+            String path = CARD.formatted(card) + "/visits?from=1900-01-01&author=" + service;
+            visitors.forEach(visitor -> add(visitor, HttpMethod.GET, path, visits(visitor, parties)));
+        });
+    }
+
+    private int visits(Visitor visitor, Parties parties) {
+        if (!visitor.isProven() || visitor.kind() == Kind.SCOPELESS) {
+            return visitor.isProven() ? 403 : 401;
+        }
+        if (!secrets.isParty(service, parties) || !secrets.isParty(visitor.organization(), parties)) {
+            return 404;
+        }
+        boolean answers = secrets.reads(service, Section.MEDICAL, parties)
+                || visitor.organization().equals(service);
+        return answers && secrets.isCited(visitor.organization(), Section.MEDICAL, parties) ? 200 : 403;
     }
 
     private int citation(Change change, Visitor visitor, boolean content, int absent) {
