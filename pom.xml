@@ -116,6 +116,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
+    <staedi.version>1.26.0</staedi.version>
     <swagger-ui.version>5.35.1</swagger-ui.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <vertx.version>5.0.12</vertx.version>
@@ -636,6 +637,11 @@
           <groupId>info.picocli</groupId>
           <artifactId>picocli</artifactId>
           <version>${picocli.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>io.xlate</groupId>
+          <artifactId>staedi</artifactId>
+          <version>${staedi.version}</version>
         </dependency>
         <dependency>
           <groupId>me.tongfei</groupId>

@@ -3,6 +3,7 @@ package health.countersign.gateway;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.DeliverySettings;
 import health.countersign.gateway.journal.JournalSettings;
+import health.countersign.gateway.x12.X12Settings;
 import health.countersign.platform.ProgramSettings;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.http.HttpSettings;
@@ -25,7 +26,8 @@ public record GatewaySettings(
         OrganizationId organization,
         URI service,
         JournalSettings journal,
-        DeliverySettings delivery)
+        DeliverySettings delivery,
+        X12Settings x12)
         implements ProgramSettings {
 
     public GatewaySettings {

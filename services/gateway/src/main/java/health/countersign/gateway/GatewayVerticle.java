@@ -6,6 +6,10 @@ import health.countersign.gateway.delivery.Intake;
 import health.countersign.gateway.delivery.OwnService;
 import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.journal.Journal;
+import health.countersign.gateway.x12.ClaimDesk;
+import health.countersign.gateway.x12.ClaimFolder;
+import health.countersign.gateway.x12.ClaimsApi;
+import health.countersign.gateway.x12.X12Format;
 import health.countersign.platform.Platform;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.http.Bearer;
@@ -18,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Wires the gateway: the journal, the formats, delivery and the API. */
@@ -67,9 +72,19 @@ public final class GatewayVerticle extends VerticleBase {
         Router router = HttpApi.router(vertx, settings.http());
         router.route("/v1/*").handler(new Bearer(authenticator));
         new MessagesApi(settings.organization(), journal, intake, service).mount(router);
+        formats.add(new X12Format(settings.x12(), service));
         courier.start();
         running.push(courier::stop);
-        return serve(router);
+        return claims(journal, service, router).compose(watching -> serve(router));
+    }
+
+    private Future<Void> claims(Journal journal, OwnService service, Router router) {
+        ClaimDesk desk = new ClaimDesk(
+                vertx, settings.organization(), settings.x12(), journal, service.fhir(), platform.clock());
+        new ClaimsApi(desk).mount(router);
+        Optional<ClaimFolder> folder = settings.x12().folder().map(path -> new ClaimFolder(desk, path));
+        folder.ifPresent(watched -> running.push(watched::stop));
+        return folder.map(ClaimFolder::start).orElseGet(Future::succeededFuture);
     }
 
     private Future<Void> serve(Router router) {

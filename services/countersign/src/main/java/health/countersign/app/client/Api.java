@@ -44,6 +44,16 @@ public final class Api {
         return service.post("/fhir" + query, bundle, Map.of("prefer", prefer));
     }
 
+    /**
+     * Sends an X12 837 file to a gateway, which answers when each claim has been tried, or after this many seconds.
+     *
+     * @param withRemittance whether the answer holds an 835 of what insurers have answered
+     */
+    public Future<Reply> claims(Buffer file, long seconds, boolean withRemittance) {
+        return service.post("/v1/claims?remittance=" + withRemittance, file, Map.of("prefer", "wait=" + seconds))
+                .map(Api::reply);
+    }
+
     public void close() {
         service.close();
     }

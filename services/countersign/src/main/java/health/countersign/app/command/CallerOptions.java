@@ -13,6 +13,7 @@ import health.countersign.domain.OrganizationId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URI;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -77,7 +78,22 @@ public final class CallerOptions {
 
     /** A token for each request to the organization's service. */
     Supplier<String> token() {
-        return token((issuer, id) -> issuer.tokenAt(id, id, SUBJECT, Scopes.ALL));
+        return tokenFor(this::organization);
+    }
+
+    /** The same for an organization that is worked out only if the caller gives no token. */
+    Supplier<String> tokenFor(Supplier<OrganizationId> speaker) {
+        if (token != null) {
+            return () -> token;
+        }
+        LocalTokens issuer = LocalTokens.of(directory.files());
+        OrganizationId id = speaker.get();
+        return () -> issuer.tokenAt(id, id, SUBJECT, Scopes.ALL);
+    }
+
+    /** The address that the caller gave. */
+    Optional<URI> url() {
+        return Optional.ofNullable(url);
     }
 
     /** A token for each stream; one at another address than that of --dir is the organization's own. */

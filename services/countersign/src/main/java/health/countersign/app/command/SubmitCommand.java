@@ -40,11 +40,14 @@ import picocli.CommandLine.Spec;
             "Bundles, NDJSON files and folders are sent whole, to the cards that the patients have or to "
                     + "new ones. Each entry is submitted by an organization that writes its section, or, with "
                     + "--as, by the one that you name. Run the same command again after an interruption, or every "
-                    + "night: nothing is sent twice, and what has changed becomes the next version."
+                    + "night: nothing is sent twice, and what has changed becomes the next version.",
+            "X12 837 files go to the gateway of the billing office, or to the one at --url. Each claim is listed "
+                    + "with what became of it. The same file again has no second effect."
         },
         footer = {
             "  countersign submit patient.json",
             "  countersign submit export/",
+            "  countersign submit claims.837 --answers answers/",
             "  countersign submit --as clinic discharge.json visits.ndjson.gz",
             "  countersign submit --card 6f1c2f0e-… --as clinic observation.json",
             "  cat observation.json | countersign submit --card 6f1c2f0e-… -"
@@ -54,7 +57,7 @@ import picocli.CommandLine.Spec;
             "1:Refused, rejected, expired, or not sent. The reasons are printed.",
             "2:Invalid usage.",
             "3:Cannot reach a service.",
-            "4:No decision within --wait."
+            "4:No decision within --wait, or a claim waits for its patient or visit."
         })
 public final class SubmitCommand implements Callable<Integer> {
     @Spec
@@ -68,7 +71,7 @@ public final class SubmitCommand implements Callable<Integer> {
             arity = "1..*",
             description =
                     "FHIR R4 as JSON, NDJSON or XML, also gzipped: resources, bundles of any type, or folders. Use - "
-                            + "to read standard input.")
+                            + "to read standard input. Or X12 837P and 837I files.")
     private List<Path> files;
 
     @Option(names = "--card", paramLabel = "CARD", description = "Id of the card. Default: that of each person.")
@@ -98,9 +101,18 @@ public final class SubmitCommand implements Callable<Integer> {
     @Option(names = "--no-wait", description = "Exit as soon as the service has accepted the change.")
     private boolean noWait;
 
+    @Option(
+            names = "--answers",
+            paramLabel = "DIR",
+            description = "For X12: folder for the 999, the 277CA and, once an insurer has answered, the 835.")
+    private Path answers;
+
     @Override
     public Integer call() {
         Console console = Console.of(spec);
+        if (answers != null || files.stream().anyMatch(ClaimsSubmission::isX12)) {
+            return sendClaims(console);
+        }
         FhirRecords records = records();
         if (card != null) {
             caller.card(card);
@@ -118,6 +130,21 @@ public final class SubmitCommand implements Callable<Integer> {
         console.line("change " + accepted.getString("change"));
         console.line("card   " + accepted.getString("card"));
         return noWait ? Exit.OK : tell(console, outcome(accepted.getString("change")));
+    }
+
+    private int sendClaims(Console console) {
+        for (Path file : files) {
+            if (!ClaimsSubmission.isX12(file)) {
+                throw CommandFailure.usage(
+                        file + " is no X12 file that can be read: send claims apart from FHIR files");
+            }
+        }
+        if (card != null || !bases.isEmpty() || !reason.isEmpty()) {
+            throw CommandFailure.usage("--card, --base and --reason are not for X12 files");
+        }
+        Duration patience = Duration.ofSeconds(noWait ? 0 : seconds);
+        return new ClaimsSubmission(console, caller, patience, Optional.ofNullable(answers))
+                .send(files, spec.commandLine().getParseResult().hasMatchedOption("--as"));
     }
 
     /** Reads the files. A file that does not exist may be the id of a card in the wrong place. */

@@ -58,6 +58,17 @@ public final class OwnService {
         return get("/v1/trace/" + encoded(text)).map(Reply::body);
     }
 
+    /** What a route of the REST API answers; fails with {@link UnavailableException} unless that is 200. */
+    public Future<ObjectNode> ask(String path) {
+        return get(path)
+                .compose(reply -> reply.status() == 200
+                        ? Future.succeededFuture(reply.body())
+                        : away("The organization's service answered %d. %s"
+                                .formatted(
+                                        reply.status(),
+                                        reply.body().path("detail").asText())));
+    }
+
     /** Fails if the last request had no answer. */
     public Future<Void> available() {
         return answered ? Future.succeededFuture() : Future.failedFuture("no answer");

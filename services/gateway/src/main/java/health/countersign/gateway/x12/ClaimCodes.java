@@ -1,0 +1,135 @@
+package health.countersign.gateway.x12;
+
+import static health.countersign.gateway.x12.ClaimForm.HL7;
+import static health.countersign.gateway.x12.ClaimForm.OWN;
+import static health.countersign.gateway.x12.ClaimForm.concept;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.x12.syntax.Loop;
+import health.countersign.gateway.x12.syntax.Segment;
+import health.countersign.gateway.x12.syntax.X12Exception;
+import java.math.BigDecimal;
+import java.util.Map;
+import java.util.Set;
+
+/** The diagnoses, procedures, dates, codes and notes that support a claim. */
+final class ClaimCodes {
+    private static final String NUBC = "https://www.nubc.org/CodeSystem/";
+
+    /** The type of a diagnosis by its qualifier for ICD-9; that for ICD-10 has an A before it. */
+    private static final Map<String, String> DIAGNOSES =
+            Map.of("BK", "principal", "BF", "", "BJ", "admitting", "PR", "", "BN", "");
+
+    private static final Set<String> PROCEDURES = Set.of("BBR", "BBQ");
+    private static final Map<String, String> SYSTEMS = Map.of(
+            "BH", NUBC + "OccurrenceCodes",
+            "BI", NUBC + "OccurrenceSpanCodes",
+            "BE", NUBC + "ValueCodes",
+            "BG", NUBC + "ConditionCodes");
+    private static final Map<String, String> ON_ADMISSION = Map.of("Y", "y", "N", "n", "U", "u", "W", "u");
+
+    private final ObjectNode claim;
+
+    private ClaimCodes(ObjectNode claim) {
+        this.claim = claim;
+    }
+
+    static void add(SentClaim sent, ObjectNode claim) {
+        ClaimCodes codes = new ClaimCodes(claim);
+        Loop own = sent.own();
+        own.all("HI").forEach(hi -> {
+            for (int element = 1; element <= hi.elements().size(); element++) {
+                codes.code(hi, element);
+            }
+        });
+        if (sent.isInstitutional()) {
+            String bill = "0" + Values.text(sent.clm(), 5) + ClaimForm.frequency(sent);
+            codes.coded("CLM05", NUBC + "TypeOfBill", bill);
+            codes.coded(
+                    "CL101",
+                    NUBC + "PriorityTypeOfAdmitOrVisit",
+                    own.first("CL1").get(1));
+            codes.coded("CL102", NUBC + "PointOfOrigin", own.first("CL1").get(2));
+            codes.coded("CL103", NUBC + "PatDischargeStatus", own.first("CL1").get(3));
+        }
+        own.all("DTP")
+                .filter(dtp -> !dtp.get(1).equals("434") && !dtp.get(2).equals("TM"))
+                .forEach(dtp -> ClaimForm.when(codes.information("DTP-" + dtp.get(1)), "timing", Values.days(dtp)));
+        own.all("NTE")
+                .forEach(note -> codes.information("NTE-" + note.get(1)).put("valueString", Values.text(note, 2)));
+    }
+
+    private void code(Segment hi, int element) {
+        String qualifier = hi.get(element, 1);
+        String code = hi.get(element, 2);
+        if (qualifier.isEmpty() && code.isEmpty()) {
+            return;
+        }
+        if (qualifier.isEmpty() || code.isEmpty()) {
+            throw X12Exception.invalid(hi.name(element) + " must be a qualifier and a code, such as ABK:J069.");
+        }
+        if (DIAGNOSES.containsKey(qualifier.replaceFirst("^A", ""))) {
+            diagnosis(qualifier, code, hi.get(element, 9));
+        } else if (PROCEDURES.contains(qualifier)) {
+            ObjectNode procedure = numbered("procedure");
+            procedure.set("procedureCodeableConcept", concept("http://www.cms.gov/Medicare/Coding/ICD10", code));
+            if (!hi.get(element, 4).isEmpty()) {
+                procedure.put(
+                        "date", Values.day(hi.get(element, 4), hi.name(element)).toString());
+            }
+        } else {
+            other(hi, element);
+        }
+    }
+
+    private void other(Segment hi, int element) {
+        String qualifier = hi.get(element, 1);
+        ObjectNode information = information("HI-" + qualifier);
+        information.set(
+                "code", concept(SYSTEMS.getOrDefault(qualifier, OWN + "code/" + qualifier), hi.get(element, 2)));
+        if (!hi.get(element, 4).isEmpty()) {
+            ClaimForm.when(information, "timing", Values.days(hi.get(element, 4), hi.name(element)));
+        }
+        if (!hi.get(element, 5).isEmpty()) {
+            BigDecimal value = Values.number(hi.get(element, 5), hi.name(element));
+            information.putObject("valueQuantity").set("value", DecimalNode.valueOf(value));
+        }
+    }
+
+    /** X12 writes the codes of ICD without their dot, FHIR with it. */
+    private void diagnosis(String qualifier, String code, String onAdmission) {
+        boolean isTenth = qualifier.startsWith("A");
+        int dot = !isTenth && code.startsWith("E") ? 4 : 3;
+        String dotted =
+                code.length() > dot && !code.contains(".") ? code.substring(0, dot) + "." + code.substring(dot) : code;
+        ObjectNode diagnosis = numbered("diagnosis");
+        diagnosis.set(
+                "diagnosisCodeableConcept",
+                concept("http://hl7.org/fhir/sid/" + (isTenth ? "icd-10-cm" : "icd-9-cm"), dotted));
+        String type = DIAGNOSES.get(qualifier.replaceFirst("^A", ""));
+        if (!type.isEmpty()) {
+            diagnosis.withArray("type").add(concept(HL7 + "ex-diagnosistype", type));
+        }
+        if (ON_ADMISSION.containsKey(onAdmission)) {
+            diagnosis.set("onAdmission", concept(HL7 + "ex-diagnosis-on-admission", ON_ADMISSION.get(onAdmission)));
+        }
+    }
+
+    private void coded(String category, String system, String code) {
+        if (!code.isEmpty()) {
+            information(category).set("code", concept(system, code));
+        }
+    }
+
+    /** @param category where the 837 says it */
+    private ObjectNode information(String category) {
+        return numbered("supportingInfo").set("category", concept(OWN + "information", category));
+    }
+
+    private ObjectNode numbered(String field) {
+        ArrayNode list = claim.withArray(field);
+        return list.addObject().put("sequence", list.size());
+    }
+}

@@ -1,0 +1,155 @@
+package health.countersign.gateway.x12;
+
+import health.countersign.gateway.journal.Arrival;
+import health.countersign.gateway.x12.SentClaim.Batch;
+import health.countersign.gateway.x12.syntax.Interchange;
+import health.countersign.gateway.x12.syntax.Interchange.Group;
+import health.countersign.gateway.x12.syntax.InterchangeReader;
+import health.countersign.gateway.x12.syntax.X12Exception;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A file as it was read.
+ *
+ * @param problems why all of it, or groups or transaction sets in it, are rejected
+ * @param arrivals one for each claim, in their order; after them the whole file, if it has problems
+ */
+record ClaimFile(List<Part> parts, List<String> problems, List<Arrival> arrivals) {
+    static final int MOST_CLAIMS = 5_000;
+
+    /** What the claims may take when each has the loops above it for itself. */
+    private static final int MOST_BYTES = 50_000_000;
+
+    private static final int MOST_PROBLEMS = 20;
+
+    /** A functional group, which gets answers of its own. */
+    record Part(Interchange interchange, Group group, List<Batch> batches) {
+        /** With what is wrong in claims that are not taken, so that their sender mends all at once. */
+        private Stream<String> problems() {
+            Stream<String> own = group.flaws().stream()
+                    .map(flaw -> "Group %s: %s".formatted(group.header().get(6), flaw.sentence()));
+            return Stream.concat(own, batches.stream().flatMap(Part::ofSet));
+        }
+
+        private static Stream<String> ofSet(Batch batch) {
+            String set = "Transaction set " + batch.set().header().get(2);
+            return Stream.concat(
+                    batch.flaws().stream().map(flaw -> set + ": " + flaw.sentence()),
+                    batch.untaken().stream()
+                            .flatMap(claim ->
+                                    fault(claim).map(fault -> "Claim " + claim.number() + ": " + fault).stream()));
+        }
+    }
+
+    /** Never throws. */
+    static ClaimFile read(Buffer sent, X12Settings settings) {
+        try {
+            List<Part> parts = parts(sent);
+            List<Arrival> arrivals = arrivals(claims(parts), settings);
+            List<String> problems =
+                    parts.stream().flatMap(Part::problems).limit(MOST_PROBLEMS).toList();
+            if (!problems.isEmpty()) {
+                arrivals.add(whole(sent, parts, String.join(" ", problems)));
+            }
+            return new ClaimFile(parts, problems, arrivals);
+        } catch (X12Exception unreadable) {
+            return new ClaimFile(
+                    List.of(),
+                    List.of(unreadable.getMessage()),
+                    sent.length() == 0 ? List.of() : List.of(whole(sent, List.of(), unreadable.getMessage())));
+        }
+    }
+
+    /** The claim of a message in the journal. */
+    static SentClaim only(Buffer content) {
+        return claims(parts(content)).get(0);
+    }
+
+    List<SentClaim> claims() {
+        return claims(parts);
+    }
+
+    private static List<Part> parts(Buffer sent) {
+        return InterchangeReader.read(sent.getBytes()).stream()
+                .flatMap(interchange -> interchange.groups().stream()
+                        .map(group -> new Part(
+                                interchange,
+                                group,
+                                group.sets().stream()
+                                        .map(set -> Batch.of(interchange, group, set))
+                                        .toList())))
+                .toList();
+    }
+
+    private static List<SentClaim> claims(List<Part> parts) {
+        return parts.stream()
+                .flatMap(part -> part.batches.stream())
+                .flatMap(batch -> batch.claims().stream())
+                .toList();
+    }
+
+    private static List<Arrival> arrivals(List<SentClaim> claims, X12Settings settings) {
+        if (claims.size() > MOST_CLAIMS) {
+            throw X12Exception.unreadable(
+                    "The file has %d claims. Split it: the limit is %d.".formatted(claims.size(), MOST_CLAIMS));
+        }
+        List<Arrival> arrivals = new ArrayList<>();
+        long bytes = 0;
+        for (SentClaim claim : claims) {
+            Buffer content = Buffer.buffer(claim.alone());
+            bytes += content.length();
+            if (bytes > MOST_BYTES) {
+                throw X12Exception.unreadable("The claims take more than 50 MB, each with the loops above it.");
+            }
+            Stream<String> numbers = Stream.of(
+                    claim.number(),
+                    claim.interchange().number(),
+                    claim.group().header().get(6),
+                    claim.bht().get(3),
+                    claim.own().first("REF", "D9").get(2));
+            // No claim holds another back: the usual cure for one that waits is a new one with the same number.
+            arrivals.add(new Arrival(
+                    content,
+                    claim.isInstitutional() ? "837I" : "837P",
+                    distinct(numbers),
+                    Set.of(),
+                    rejection(claim, settings)));
+        }
+        return arrivals;
+    }
+
+    private static Optional<String> rejection(SentClaim claim, X12Settings settings) {
+        return fault(claim)
+                .or(() -> claim.interchange().isTest() && !settings.takeTests()
+                        ? Optional.of("test-file: The claim is in order, but ISA15 is T. Send it with P, or set"
+                                + " 'x12.take-tests'.")
+                        : Optional.empty());
+    }
+
+    private static Optional<String> fault(SentClaim claim) {
+        try {
+            ClaimForm.of(claim);
+            PatientSearch.birthDate(claim);
+            return Optional.empty();
+        } catch (X12Exception wrong) {
+            return Optional.of(wrong.code() + ": " + wrong.getMessage());
+        }
+    }
+
+    private static Arrival whole(Buffer sent, List<Part> parts, String problem) {
+        Stream<String> numbers = parts.stream()
+                .limit(MOST_PROBLEMS)
+                .flatMap(part ->
+                        Stream.of(part.interchange.number(), part.group.header().get(6)));
+        return new Arrival(sent, "X12", distinct(numbers), Set.of(), Optional.of("x12-unreadable: " + problem));
+    }
+
+    private static List<String> distinct(Stream<String> numbers) {
+        return numbers.filter(number -> !number.isEmpty()).distinct().toList();
+    }
+}

@@ -1,0 +1,221 @@
+package health.countersign.gateway.x12;
+
+import health.countersign.domain.Digest;
+import health.countersign.gateway.x12.Receipt.Standing;
+import health.countersign.gateway.x12.syntax.Digests;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the files that appear in a folder's {@code in}, and writes all answers into its {@code out}. A file is removed
+ * last, so after a crash it is taken again, which has no second effect.
+ */
+public final class ClaimFolder {
+    private static final long MOST_BYTES = 10_000_000;
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /** How far the clocks of the gateway and the service may differ. */
+    private static final Duration OVERLAP = Duration.ofMinutes(10);
+
+    private static final String CURSOR = "x12 remitted until";
+    private static final String REMITTED = "x12 remitted ";
+    private static final int LONGEST_NAME = 50;
+    private static final Logger LOG = LoggerFactory.getLogger(ClaimFolder.class);
+
+    private final ClaimDesk desk;
+    private final Path in;
+    private final Path out;
+    private Map<Path, Seen> seen = Map.of();
+    private boolean stopped;
+
+    private record Seen(long size, FileTime modified) {}
+
+    public ClaimFolder(ClaimDesk desk, Path folder) {
+        this.desk = desk;
+        this.in = folder.resolve("in");
+        this.out = folder.resolve("out");
+    }
+
+    /** Fails if the two folders cannot be made. */
+    public Future<Void> start() {
+        return blocking(() -> List.of(Files.createDirectories(in), Files.createDirectories(out)))
+                .compose(made -> desk.journal().note(CURSOR))
+                .compose(cursor -> cursor.isPresent()
+                        ? Future.<Void>succeededFuture()
+                        : desk.journal().note(CURSOR, desk.clock().instant().toString()))
+                .onSuccess(ready -> {
+                    repeat(this::look, desk.settings().settle());
+                    repeat(this::remit, desk.settings().remittances());
+                });
+    }
+
+    /** What is under way is done again after the next start. */
+    public Future<Void> stop() {
+        stopped = true;
+        return Future.succeededFuture();
+    }
+
+    private void repeat(Supplier<Future<?>> work, Duration pause) {
+        if (!stopped) {
+            work.get().onFailure(this::complain).onComplete(done -> {
+                if (!stopped) {
+                    desk.vertx().setTimer(pause.toMillis(), timer -> repeat(work, pause));
+                }
+            });
+        }
+    }
+
+    /** The failure's own words may name a file, and that a patient. */
+    private void complain(Throwable failure) {
+        if (!stopped) {
+            LOG.atWarn()
+                    .addKeyValue("failure", failure.getClass().getName())
+                    .log("cannot finish the work in the folder of claims; it is tried again");
+        }
+    }
+
+    private Future<?> look() {
+        return blocking(this::list).compose(now -> {
+            List<Path> settled = now.keySet().stream()
+                    .filter(file -> now.get(file).equals(seen.get(file)))
+                    .sorted()
+                    .toList();
+            seen = now;
+            return Searches.inTurn(
+                    settled,
+                    file -> take(file, now.get(file)).onFailure(this::complain).otherwiseEmpty());
+        });
+    }
+
+    private Map<Path, Seen> list() throws IOException {
+        Map<Path, Seen> files = new HashMap<>();
+        try (Stream<Path> all = Files.list(in)) {
+            for (Path file : all.toList()) {
+                if (!file.getFileName().toString().matches("(?i)\\..*|.*\\.(tmp|part|filepart)")) {
+                    state(file).ifPresent(state -> files.put(file, state));
+                }
+            }
+        }
+        return files;
+    }
+
+    /** Empty for links and folders, too. */
+    private static Optional<Seen> state(Path file) throws IOException {
+        try {
+            return Optional.of(Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS))
+                    .filter(BasicFileAttributes::isRegularFile)
+                    .map(attributes -> new Seen(attributes.size(), attributes.lastModifiedTime()));
+        } catch (NoSuchFileException gone) {
+            return Optional.empty();
+        }
+    }
+
+    private Future<?> take(Path file, Seen state) {
+        if (state.size > MOST_BYTES) {
+            return blocking(() -> handBack(
+                    file,
+                    name(file, state.toString().getBytes(StandardCharsets.UTF_8)),
+                    "The file has more than 10 MB. Split it."));
+        }
+        return blocking(() -> Files.readAllBytes(file))
+                .compose(bytes -> desk.take(Buffer.buffer(bytes), PATIENCE)
+                        .compose(receipt -> blocking(() ->
+                                state(file).equals(Optional.of(state)) && answer(file, name(file, bytes), receipt))));
+    }
+
+    private boolean answer(Path file, String name, Receipt receipt) throws IOException {
+        if (receipt.file().parts().isEmpty()) {
+            return handBack(file, name, receipt.file().problems().get(0));
+        }
+        write(name + ".999", receipt.acknowledgment());
+        String status = receipt.status();
+        if (!status.isEmpty()) {
+            write(name + ".277", status);
+        }
+        write(
+                name + ".txt",
+                Stream.concat(
+                                receipt.file().problems().stream(),
+                                receipt.claims().stream().map(ClaimFolder::line))
+                        .collect(Collectors.joining("\n", "", "\n")));
+        return Files.deleteIfExists(file);
+    }
+
+    private static String line(Standing claim) {
+        return "%s %s %s"
+                .formatted(claim.claim().number(), claim.message().state().word(), claim.reason())
+                .strip();
+    }
+
+    private boolean handBack(Path file, String name, String reason) throws IOException {
+        write(name + ".txt", reason + "\n");
+        Files.move(file, out.resolve(name + ".rejected"), StandardCopyOption.REPLACE_EXISTING);
+        return true;
+    }
+
+    /** Many senders call each day's file the same. */
+    private static String name(Path file, byte[] content) {
+        String name = file.getFileName().toString();
+        int end = name.offsetByCodePoints(0, Math.min(name.codePointCount(0, name.length()), LONGEST_NAME));
+        return name.substring(0, end) + "." + Digest.of(content).hex().substring(0, 8);
+    }
+
+    /** Whole or not at all, and on the disk before anything relies on it. */
+    private Path write(String name, String text) throws IOException {
+        Path draft = out.resolve("." + name + ".tmp");
+        Files.writeString(
+                draft, text, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
+        return Files.move(draft, out.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Writes an 835 for each payment that has had none. */
+    private Future<?> remit() {
+        Instant begun = desk.clock().instant();
+        return desk.journal()
+                .note(CURSOR)
+                .compose(cursor ->
+                        desk.paymentsSince(Instant.parse(cursor.orElseThrow()).minus(OVERLAP)))
+                .compose(payments -> Searches.inTurn(
+                        payments,
+                        payment -> desk.journal()
+                                .note(REMITTED + payment.key())
+                                .map(noted -> noted.isPresent() ? List.<Payment>of() : List.of(payment))))
+                .map(unsent -> unsent.stream().flatMap(List::stream).toList())
+                .compose(unsent ->
+                        Searches.inTurn(RemittanceForm.grouped(unsent, RemittanceForm::transfer), this::remit))
+                .compose(written -> desk.journal().note(CURSOR, begun.toString()));
+    }
+
+    private Future<List<Void>> remit(List<Payment> together) {
+        String name = Digests.uuid(together.stream().map(Payment::key).sorted().collect(Collectors.joining())) + ".835";
+        return blocking(() -> write(name, desk.remittance(together)))
+                .compose(written ->
+                        Searches.inTurn(together, payment -> desk.journal().note(REMITTED + payment.key(), "")));
+    }
+
+    private <T> Future<T> blocking(Callable<T> work) {
+        return desk.vertx().executeBlocking(work, false);
+    }
+}

@@ -1,0 +1,104 @@
+package health.countersign.gateway.x12;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.delivery.UnavailableException;
+import health.countersign.gateway.http.MessagesApi;
+import health.countersign.gateway.journal.JournalException;
+import health.countersign.platform.http.Answer;
+import health.countersign.platform.http.JsonBody;
+import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.Problems;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The routes by which billing systems send 837 files and fetch 835 files. */
+public record ClaimsApi(ClaimDesk desk) {
+    private static final Pattern WAIT = Pattern.compile("(?:^|[,;\\s])wait=(\\d{1,6})(?:$|[,;\\s])");
+    private static final int LONGEST_WAIT_SECONDS = 20;
+
+    /** After the handler that checks tokens. */
+    public void mount(Router router) {
+        router.post("/v1/claims").handler(context -> answer(context, send(context)));
+        router.get("/v1/remittances").handler(context -> answer(context, remittances(context)));
+    }
+
+    private static void answer(RoutingContext context, Future<Answer> answer) {
+        answer.compose(made -> made.send(context)).onFailure(failure -> {
+            if (failure instanceof JournalException) {
+                context.fail(Problems.unavailable("The gateway " + failure.getMessage() + ".")
+                        .exception());
+            } else if (failure instanceof UnavailableException) {
+                context.fail(Problems.unavailable(failure.getMessage()).exception());
+            } else {
+                context.fail(failure);
+            }
+        });
+    }
+
+    private Future<Answer> send(RoutingContext context) {
+        MessagesApi.own(context, desk.self(), "cards:write");
+        boolean withRemittance = context.request().getParam("remittance", "").equals("true");
+        if (withRemittance) {
+            MessagesApi.own(context, desk.self(), "cards:read");
+        }
+        Matcher wait = WAIT.matcher(Objects.requireNonNullElse(context.request().getHeader("prefer"), ""));
+        int seconds = wait.find() ? Math.min(LONGEST_WAIT_SECONDS, Integer.parseInt(wait.group(1))) : 0;
+        return desk.take(Buffer.buffer(JsonBody.bytes(context)), Duration.ofSeconds(seconds))
+                .compose(receipt -> {
+                    if (receipt.file().parts().isEmpty()) {
+                        throw Problem.of(
+                                        422,
+                                        "x12-unreadable",
+                                        "No X12 file",
+                                        receipt.file().problems().get(0))
+                                .exception();
+                    }
+                    Future<List<Payment>> payments =
+                            withRemittance ? desk.paymentsFor(receipt) : Future.succeededFuture(List.of());
+                    return payments.compose(paid -> desk.vertx().executeBlocking(() -> report(receipt, paid), false));
+                });
+    }
+
+    private Answer report(Receipt receipt, List<Payment> payments) {
+        ObjectNode json = receipt.json();
+        if (!payments.isEmpty()) {
+            json.withObjectProperty("answers").put("835", desk.remittance(payments));
+        }
+        return Answer.json(200, Buffer.buffer(json.toString()));
+    }
+
+    private Future<Answer> remittances(RoutingContext context) {
+        MessagesApi.own(context, desk.self(), "cards:read");
+        String number = context.request().getParam("number", "");
+        String since = context.request().getParam("since", "");
+        if (number.isEmpty() == since.isEmpty()) {
+            throw Problems.malformed("Name either a 'number' or 'since'.").exception();
+        }
+        return (since.isEmpty() ? desk.paymentsFor(number) : desk.paymentsSince(instant(since)))
+                .map(payments -> payments.isEmpty()
+                        ? new Answer(204, Map.of(), Buffer.buffer())
+                        : new Answer(
+                                200,
+                                Map.of("content-type", X12Format.MEDIA_TYPE),
+                                Buffer.buffer(desk.remittance(payments))));
+    }
+
+    private static Instant instant(String text) {
+        try {
+            return Instant.parse(text);
+        } catch (DateTimeException none) {
+            throw Problems.malformed("'since' must be a time such as 2026-03-09T00:00:00Z.")
+                    .exception();
+        }
+    }
+}

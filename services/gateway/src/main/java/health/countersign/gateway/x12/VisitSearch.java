@@ -1,0 +1,134 @@
+package health.countersign.gateway.x12;
+
+import static health.countersign.gateway.x12.Searches.parameter;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.gateway.delivery.OwnService;
+import health.countersign.gateway.x12.PatientSearch.Found;
+import health.countersign.gateway.x12.Values.Days;
+import health.countersign.gateway.x12.syntax.Loop;
+import health.countersign.gateway.x12.syntax.X12Exception;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the visit of each service line. The organization's service asks those who may read visits. */
+record VisitSearch(OwnService service, X12Settings settings) {
+    private static final String NAMED = "VISIT ";
+    private static final int MOST_PROVIDERS = 10;
+
+    /** Who cared, who attended, who operated, where, and who bills. */
+    private static final List<String> PROVIDERS = List.of("82", "71", "72", "77", "85");
+
+    /** A visit, and the id of the Patient on whose card it was found. */
+    record Visit(String reference, String start, String patient) {}
+
+    private record Question(Days days, List<String> providers) {}
+
+    /** One for each line. Fails with an {@link X12Exception} if none or several fit one. */
+    Future<List<Visit>> find(SentClaim sent, List<Found> patients) {
+        List<Question> lines = sent.lines().stream()
+                .map(line -> new Question(ClaimForm.visit(sent, line), providers(sent, line)))
+                .toList();
+        List<Question> questions = lines.stream().distinct().toList();
+        return cards(patients)
+                .compose(cards -> Searches.inTurn(questions, question -> one(sent, question, cards)))
+                .map(visits -> lines.stream()
+                        .map(line -> visits.get(questions.indexOf(line)))
+                        .toList());
+    }
+
+    /** Their NPIs, the most specific first. */
+    private static List<String> providers(SentClaim sent, Loop line) {
+        return PROVIDERS.stream()
+                .flatMap(role -> Stream.of(line, sent.own(), sent.provider()).map(loop -> loop.first("NM1", role)))
+                .filter(name -> name.get(8).equals("XX") && !name.get(9).isEmpty())
+                .map(name -> name.get(9))
+                .distinct()
+                .limit(MOST_PROVIDERS)
+                .toList();
+    }
+
+    /** The id of a Patient by each card. */
+    private Future<Map<String, String>> cards(List<Found> patients) {
+        Map<String, String> cards = new LinkedHashMap<>();
+        return Searches.inTurn(
+                        patients,
+                        patient -> service.ask("/v1/cards?" + parameter("identifier", patient.number()))
+                                .map(page -> {
+                                    page.path("cards").forEach(card -> cards.putIfAbsent(card.asText(), patient.id()));
+                                    return patient;
+                                }))
+                .map(cards);
+    }
+
+    private Future<Visit> one(SentClaim sent, Question question, Map<String, String> cards) {
+        String query = query(sent, question);
+        Map<String, Visit> visits = new LinkedHashMap<>();
+        return Searches.inTurn(
+                        cards.keySet(),
+                        card -> service.ask("/v1/cards/" + card + "/visits?" + query)
+                                .map(answer -> {
+                                    for (JsonNode visit : answer.path("visits")) {
+                                        String reference =
+                                                visit.path("reference").asText();
+                                        visits.putIfAbsent(
+                                                reference,
+                                                new Visit(
+                                                        reference,
+                                                        visit.path("start").asText(),
+                                                        cards.get(card)));
+                                    }
+                                    return card;
+                                }))
+                .map(asked -> only(List.copyOf(visits.values()), question));
+    }
+
+    private static Visit only(List<Visit> visits, Question question) {
+        String what = "%s with the NPI %s".formatted(question.days, String.join(" or ", question.providers));
+        if (visits.isEmpty()) {
+            throw new X12Exception("visit-unknown", "The patient has no confirmed visit on " + what + ".");
+        }
+        if (visits.size() > 1) {
+            throw new X12Exception(
+                    "visit-ambiguous",
+                    "The patient has %d visits on %s: %s. Name one in a note: NTE*ADD*%sEncounter/..."
+                            .formatted(
+                                    visits.size(),
+                                    what,
+                                    visits.stream()
+                                            .limit(MOST_PROVIDERS)
+                                            .map(visit -> visit.reference + " from " + visit.start)
+                                            .collect(Collectors.joining(", ")),
+                                    NAMED));
+        }
+        return visits.get(0);
+    }
+
+    private String query(SentClaim sent, Question question) {
+        String number = sent.own()
+                .all("NTE")
+                .map(note -> note.get(2))
+                .filter(note -> note.startsWith(NAMED))
+                .map(note -> note.substring(NAMED.length()).strip())
+                .findFirst()
+                .orElse(sent.number());
+        List<String> query = new ArrayList<>(List.of(
+                parameter("from", question.days.from()),
+                parameter("to", question.days.to()),
+                parameter("zone", settings.zone()),
+                parameter("number", number)));
+        question.providers.forEach(npi -> query.add(parameter("provider", ClaimForm.NPI + "|" + npi)));
+        question.providers.stream()
+                .map(settings.providers()::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .ifPresent(author -> query.add(parameter("author", author.value())));
+        return String.join("&", query);
+    }
+}

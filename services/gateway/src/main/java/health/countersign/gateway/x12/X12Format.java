@@ -1,0 +1,143 @@
+package health.countersign.gateway.x12;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.delivery.Format;
+import health.countersign.gateway.delivery.Outcome;
+import health.countersign.gateway.delivery.OwnService;
+import health.countersign.gateway.delivery.Reading;
+import health.countersign.gateway.journal.Message;
+import health.countersign.gateway.x12.PatientSearch.Found;
+import health.countersign.gateway.x12.VisitSearch.Visit;
+import health.countersign.gateway.x12.syntax.X12Exception;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+
+/** X12 837 as a format of the gateway: each claim is a message, and becomes a Claim that names its visits. */
+public final class X12Format implements Format {
+    static final String NAME = "x12";
+    static final String MEDIA_TYPE = "application/edi-x12";
+
+    private final X12Settings settings;
+    private final VisitSearch visits;
+
+    public X12Format(X12Settings settings, OwnService service) {
+        this.settings = settings;
+        this.visits = new VisitSearch(service, settings);
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public String mediaType() {
+        return MEDIA_TYPE;
+    }
+
+    @Override
+    public Reading read(Buffer sent) {
+        ClaimFile file = ClaimFile.read(sent, settings);
+        return new Reading(file.arrivals(), messages -> {
+            Receipt receipt = new Receipt(file, messages, settings.timeZone());
+            return Buffer.buffer(
+                    file.parts().isEmpty() ? file.problems().get(0) : receipt.acknowledgment() + receipt.status());
+        });
+    }
+
+    @Override
+    public Future<Outcome> deliver(Message message, Buffer content, FhirServer fhir) {
+        SentClaim sent = ClaimFile.only(content);
+        ObjectNode claim = ClaimForm.of(sent);
+        return fhir.read("Claim/" + sent.id())
+                .compose(there -> there.filter(known -> !Account.isWithdrawn(known))
+                        .map(known -> Future.succeededFuture(again(known)))
+                        .orElseGet(() -> patients(sent, fhir).compose(patients -> write(sent, claim, patients, fhir))))
+                .recover(failure -> failure instanceof X12Exception notYet
+                        ? Future.succeededFuture(Outcome.waits(notYet.code() + ": " + notYet.getMessage()))
+                        : Future.failedFuture(failure));
+    }
+
+    /** The same claim came before, perhaps in another file. */
+    private static Outcome again(ObjectNode known) {
+        String name = "Claim/" + known.path("id").asText();
+        return Account.isReplaced(known)
+                ? Outcome.refused(
+                        "claim-replaced: The same claim came before, as %s, and has been replaced.".formatted(name))
+                : Outcome.delivered(List.of(
+                        name + "/_history/" + known.at("/meta/versionId").asText()));
+    }
+
+    private static Future<List<Found>> patients(SentClaim sent, FhirServer fhir) {
+        return PatientSearch.find(sent, fhir).map(patients -> {
+            if (patients.isEmpty()) {
+                throw new X12Exception(
+                        "patient-unknown",
+                        "No patient has the number %s and the birth date or, without one, the family name of the claim."
+                                .formatted(String.join(" or ", PatientSearch.numbers(sent))));
+            }
+            return patients;
+        });
+    }
+
+    private Future<Outcome> write(SentClaim sent, ObjectNode claim, List<Found> patients, FhirServer fhir) {
+        if (ClaimForm.frequency(sent).equals(ClaimForm.VOID)) {
+            return prior(sent, claim, patients, fhir).compose(prior -> put(prior.put("status", "cancelled"), fhir));
+        }
+        return visits.find(sent, patients).compose(found -> {
+            link(claim, found);
+            if (!ClaimForm.frequency(sent).equals(ClaimForm.REPLACEMENT)) {
+                return put(claim, fhir);
+            }
+            return prior(sent, claim, patients, fhir).compose(prior -> {
+                ObjectNode related = claim.withArray("related").addObject();
+                related.putObject("claim")
+                        .put("reference", "Claim/" + prior.path("id").asText());
+                related.set("relationship", ClaimForm.concept(ClaimForm.HL7 + "ex-relatedclaimrelationship", "prior"));
+                return put(claim, fhir);
+            });
+        });
+    }
+
+    private static void link(ObjectNode claim, List<Visit> visits) {
+        claim.putObject("patient").put("reference", "Patient/" + visits.get(0).patient());
+        for (int line = 0; line < visits.size(); line++) {
+            claim.withArray("/item/" + line + "/encounter")
+                    .addObject()
+                    .put("reference", visits.get(line).reference());
+        }
+    }
+
+    private static Future<ObjectNode> prior(SentClaim sent, ObjectNode claim, List<Found> patients, FhirServer fhir) {
+        String number = sent.own().first("REF", "F8").get(2);
+        return Searches.inTurn(patients, patient -> Account.of("Patient/" + patient.id(), fhir))
+                .map(accounts -> {
+                    List<ObjectNode> priors = accounts.stream()
+                            .flatMap(account -> account.priors(claim, number).stream())
+                            .distinct()
+                            .toList();
+                    if (priors.size() != 1) {
+                        throw new X12Exception(
+                                "claim-unknown",
+                                "It replaces or voids one earlier claim, but %d fit REF*F8 '%s', or CLM01 and the days."
+                                        .formatted(priors.size(), number));
+                    }
+                    return priors.get(0);
+                });
+    }
+
+    private static Future<Outcome> put(ObjectNode claim, FhirServer fhir) {
+        ObjectNode bundle = FhirServer.JSON.createObjectNode();
+        ObjectNode entry = bundle.put("resourceType", "Bundle")
+                .put("type", "batch")
+                .putArray("entry")
+                .addObject();
+        entry.set("resource", claim);
+        entry.putObject("request")
+                .put("method", "PUT")
+                .put("url", "Claim/" + claim.path("id").asText());
+        return fhir.write(bundle);
+    }
+}

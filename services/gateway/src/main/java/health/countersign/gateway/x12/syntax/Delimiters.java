@@ -1,0 +1,37 @@
+package health.countersign.gateway.x12.syntax;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The characters between the parts of an interchange. Its answers are written with the same. */
+public record Delimiters(char element, char component, char repetition, char segment) {
+    public static final Delimiters USUAL = new Delimiters('*', ':', '^', '~');
+
+    /** A segment on a line of its own. X12 has no escapes: a delimiter within a value becomes a space. */
+    public String write(Segment written) {
+        List<String> elements = new ArrayList<>(List.of(written.tag()));
+        written.elements()
+                .forEach(components ->
+                        elements.add(join(components.stream().map(this::plain).toList(), component)));
+        return join(elements, element) + end();
+    }
+
+    String end() {
+        return segment == '\n' ? "\n" : segment + "\n";
+    }
+
+    String plain(String value) {
+        return value.replace(element, ' ')
+                .replace(component, ' ')
+                .replace(segment, ' ')
+                .replaceAll("\\p{Cntrl}", " ");
+    }
+
+    private static String join(List<String> parts, char delimiter) {
+        int end = parts.size();
+        while (end > 0 && parts.get(end - 1).isEmpty()) {
+            end--;
+        }
+        return String.join(String.valueOf(delimiter), parts.subList(0, end));
+    }
+}

@@ -1,0 +1,135 @@
+package health.countersign.gateway.x12.syntax;
+
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Writes an interchange with one functional group.
+ *
+ * @param isa only who sends and receives, the control number and the usage count
+ * @param gs the group's header
+ */
+public record Envelope(Delimiters delimiters, Segment isa, Segment gs) {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HHmm", Locale.ROOT);
+    private static final int NUMBERS = 999_999_999;
+
+    /** A transaction set without its trailer. */
+    public record Content(Segment header, List<Segment> body) {}
+
+    /** Who sends or receives: a qualifier and an id in the ISA, and a code in the GS. */
+    public record Party(String qualifier, String id, String code) {}
+
+    /** The kinds of answers, each with its functional group and its implementation guide. */
+    public enum Kind {
+        ACKNOWLEDGMENT("999", "FA", "005010X231A1"),
+        STATUS("277", "HN", "005010X214"),
+        REMITTANCE("835", "HP", "005010X221A1");
+
+        private final String set;
+        private final String group;
+        private final String guide;
+
+        Kind(String set, String group, String guide) {
+            this.set = set;
+            this.group = group;
+            this.guide = guide;
+        }
+
+        /** @param place from 0 */
+        public Content content(int place, List<Segment> body) {
+            String number = String.format(Locale.ROOT, "%04d", place + 1);
+            return new Content(Segment.of("ST", set, number, this == REMITTANCE ? "" : guide), body);
+        }
+    }
+
+    /** Who answers whom, when, and in which form. */
+    public record Route(Delimiters delimiters, Party from, Party to, boolean isTest, LocalDateTime at) {
+        public static Route back(Interchange asked, Segment gs, LocalDateTime at) {
+            Segment isa = asked.header();
+            return new Route(
+                    asked.delimiters(),
+                    new Party(isa.get(7), isa.get(8), gs.get(3)),
+                    new Party(isa.get(5), isa.get(6), gs.get(2)),
+                    asked.isTest(),
+                    at);
+        }
+
+        public String day() {
+            return DateTimeFormatter.BASIC_ISO_DATE.format(at);
+        }
+
+        public String time() {
+            return TIME.format(at);
+        }
+
+        /**
+         * The control number follows from the content, so that a receiver knows an answer that it has had.
+         *
+         * @param answered tells equal answers to different files apart
+         */
+        public String write(Kind kind, List<Content> sets, String answered) {
+            int number = Math.floorMod(Digests.uuid(answered + sets).hashCode(), NUMBERS) + 1;
+            Segment isa = Segment.of(
+                    "ISA",
+                    "00",
+                    "",
+                    "00",
+                    "",
+                    from.qualifier,
+                    from.id,
+                    to.qualifier,
+                    to.id,
+                    day().substring(2),
+                    time(),
+                    "",
+                    "00501",
+                    String.format(Locale.ROOT, "%09d", number),
+                    "0",
+                    isTest ? "T" : "P");
+            Segment gs = Segment.of("GS", kind.group, from.code, to.code, day(), time(), number, "X", kind.guide);
+            return new Envelope(delimiters, isa, gs).write(sets);
+        }
+    }
+
+    public String write(List<Content> sets) {
+        StringBuilder text = new StringBuilder(header()).append(delimiters.write(gs));
+        for (Content set : sets) {
+            text.append(delimiters.write(set.header));
+            set.body.forEach(segment -> text.append(delimiters.write(segment)));
+            text.append(delimiters.write(Segment.of("SE", set.body.size() + 2, set.header.get(2))));
+        }
+        return text.append(delimiters.write(Segment.of("GE", sets.size(), gs.get(6))))
+                .append(delimiters.write(Segment.of("IEA", 1, isa.get(13))))
+                .toString();
+    }
+
+    /** ISA02 and ISA04 may hold the sender's password: they stay empty. */
+    private String header() {
+        return String.join(
+                        String.valueOf(delimiters.element()),
+                        "ISA",
+                        "00",
+                        " ".repeat(10),
+                        "00",
+                        " ".repeat(10),
+                        fixed(5, 2),
+                        fixed(6, 15),
+                        fixed(7, 2),
+                        fixed(8, 15),
+                        fixed(9, 6),
+                        fixed(10, 4),
+                        String.valueOf(delimiters.repetition()),
+                        fixed(12, 5),
+                        fixed(13, 9),
+                        fixed(14, 1),
+                        fixed(15, 1),
+                        String.valueOf(delimiters.component()))
+                + delimiters.end();
+    }
+
+    private String fixed(int element, int width) {
+        return (delimiters.plain(isa.get(element)) + " ".repeat(width)).substring(0, width);
+    }
+}

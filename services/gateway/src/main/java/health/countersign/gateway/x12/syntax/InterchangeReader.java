@@ -1,0 +1,147 @@
+package health.countersign.gateway.x12.syntax;
+
+import health.countersign.gateway.x12.syntax.Interchange.Flaw;
+import health.countersign.gateway.x12.syntax.Interchange.Group;
+import health.countersign.gateway.x12.syntax.Interchange.TransactionSet;
+import io.xlate.edi.stream.EDIInputFactory;
+import io.xlate.edi.stream.EDIStreamEvent;
+import io.xlate.edi.stream.EDIStreamException;
+import io.xlate.edi.stream.EDIStreamReader;
+import io.xlate.edi.stream.EDIStreamValidationError;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Reads segments and checks their envelopes, with StAEDI. */
+public final class InterchangeReader {
+    private static final Set<String> ENVELOPE = Set.of("ISA", "GS", "ST", "SE", "GE", "IEA");
+
+    /** StAEDI tells standard error of its own schemas, past our log. The level lasts while its logger is held. */
+    private static final Logger LIBRARY = Logger.getLogger("io.xlate.edi");
+
+    static {
+        LIBRARY.setLevel(Level.WARNING);
+    }
+
+    private final List<Group> groups = new ArrayList<>();
+    private final List<TransactionSet> sets = new ArrayList<>();
+    private final List<Segment> body = new ArrayList<>();
+    private final List<List<String>> elements = new ArrayList<>();
+    private final Set<EDIStreamValidationError> errors = EnumSet.noneOf(EDIStreamValidationError.class);
+    private Segment interchange = Segment.NONE;
+    private Segment group = Segment.NONE;
+    private Segment set = Segment.NONE;
+    private String tag = "";
+    private int count;
+    private boolean isComposite;
+
+    private InterchangeReader() {}
+
+    /** All interchanges of a file; throws {@link X12Exception} if one of them is none. */
+    public static List<Interchange> read(byte[] file) {
+        return X12Text.of(file).stream()
+                .map(text -> new InterchangeReader().read(text))
+                .toList();
+    }
+
+    private Interchange read(X12Text text) {
+        EDIInputFactory factory = EDIInputFactory.newFactory();
+        factory.setProperty(EDIInputFactory.EDI_VALIDATE_CONTROL_CODE_VALUES, false);
+        byte[] bytes = text.text().getBytes(StandardCharsets.UTF_8);
+        try (EDIStreamReader reader = factory.createEDIStreamReader(new ByteArrayInputStream(bytes), "UTF-8")) {
+            while (reader.hasNext()) {
+                take(reader.next(), reader);
+            }
+        } catch (EDIStreamException | IOException broken) {
+            throw X12Exception.unreadable("The interchange cannot be read at or after segment %d (%s): %s"
+                    .formatted(count, tag, broken.getMessage()));
+        }
+        if (groups.isEmpty()) {
+            throw X12Exception.unreadable("The interchange has no functional group (GS).");
+        }
+        return new Interchange(text.delimiters(), interchange, List.copyOf(groups));
+    }
+
+    private void take(EDIStreamEvent event, EDIStreamReader reader) {
+        switch (event) {
+            case START_SEGMENT -> {
+                tag = reader.getText();
+                count++;
+                elements.clear();
+                errors.clear();
+            }
+            case START_COMPOSITE -> {
+                elements.add(new ArrayList<>());
+                isComposite = true;
+            }
+            case END_COMPOSITE -> isComposite = false;
+            case ELEMENT_DATA -> {
+                if (!isComposite) {
+                    elements.add(new ArrayList<>());
+                }
+                elements.get(elements.size() - 1).add(reader.getText().strip());
+            }
+            case END_SEGMENT ->
+                end(new Segment(tag, elements.stream().map(List::copyOf).toList()));
+            case ELEMENT_DATA_ERROR -> errors.add(reader.getErrorType());
+            case SEGMENT_ERROR ->
+                throw X12Exception.unreadable("The segment %s is missing or out of place after segment %d (%s)."
+                        .formatted(reader.getText(), count, tag));
+            case ELEMENT_DATA_BINARY -> throw X12Exception.unreadable("Binary data (BIN) is no part of an 837.");
+            default -> {}
+        }
+    }
+
+    private void end(Segment segment) {
+        if (set.exists() && ENVELOPE.contains(tag) && !segment.is("SE")) {
+            throw X12Exception.unreadable("The transaction set %s has no SE segment.".formatted(set.get(2)));
+        }
+        switch (tag) {
+            case "ISA" -> interchange = segment;
+            case "GS" -> group = segment;
+            case "ST" -> set = segment;
+            case "SE" -> {
+                List<Flaw> flaws = flaws(segment, body.size() + 2, "4", "3");
+                sets.add(new TransactionSet(set, new Loop(List.copyOf(body)), flaws));
+                body.clear();
+                set = Segment.NONE;
+            }
+            case "GE" -> {
+                groups.add(new Group(group, List.copyOf(sets), flaws(segment, sets.size(), "5", "4")));
+                sets.clear();
+            }
+            case "IEA" ->
+                flaws(segment, groups.size(), "", "").forEach(flaw -> {
+                    throw X12Exception.unreadable(flaw.sentence());
+                });
+            default -> {
+                if (set.exists()) {
+                    body.add(segment);
+                }
+            }
+        }
+    }
+
+    /** What is wrong with a trailer. */
+    private List<Flaw> flaws(Segment trailer, int counted, String countCode, String numberCode) {
+        List<Flaw> flaws = new ArrayList<>();
+        if (!trailer.get(1).matches("0*" + counted)) {
+            flaws.add(new Flaw(
+                    countCode,
+                    "%s counts '%s', but there are %d.".formatted(trailer.name(1), trailer.get(1), counted)));
+        }
+        if (errors.contains(EDIStreamValidationError.CONTROL_REFERENCE_MISMATCH)) {
+            flaws.add(new Flaw(
+                    numberCode,
+                    "%s is '%s', which is not the control number of its header."
+                            .formatted(trailer.name(2), trailer.get(2))));
+        }
+        return List.copyOf(flaws);
+    }
+}

@@ -1,0 +1,51 @@
+package health.countersign.gateway.x12.syntax;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Segments that belong together, such as those of a subscriber or of a service line. */
+public record Loop(List<Segment> segments) {
+    public static final Loop NONE = new Loop(List.of());
+
+    public Segment first(String tag) {
+        return all(tag).findFirst().orElse(Segment.NONE);
+    }
+
+    public Segment first(String tag, String qualifier) {
+        return all(tag).filter(segment -> segment.is(tag, qualifier))
+                .findFirst()
+                .orElse(Segment.NONE);
+    }
+
+    public Stream<Segment> all(String tag) {
+        return segments.stream().filter(segment -> segment.is(tag));
+    }
+
+    /** What stands before the first segment with one of these tags. */
+    public Loop before(String... tags) {
+        List<String> ends = List.of(tags);
+        return new Loop(segments.stream()
+                .takeWhile(segment -> !ends.contains(segment.tag()))
+                .toList());
+    }
+
+    /** The loops that begin with this tag, each up to the next. */
+    public List<Loop> split(String tag) {
+        return split(segment -> segment.is(tag));
+    }
+
+    public List<Loop> split(Predicate<Segment> begins) {
+        List<List<Segment>> loops = new ArrayList<>();
+        for (Segment segment : segments) {
+            if (begins.test(segment)) {
+                loops.add(new ArrayList<>());
+            }
+            if (!loops.isEmpty()) {
+                loops.get(loops.size() - 1).add(segment);
+            }
+        }
+        return loops.stream().map(loop -> new Loop(List.copyOf(loop))).toList();
+    }
+}

@@ -1,0 +1,255 @@
+package health.countersign.gateway.x12;
+
+import static health.countersign.gateway.x12.Examples.INSTITUTIONAL;
+import static health.countersign.gateway.x12.Examples.PROFESSIONAL;
+import static health.countersign.gateway.x12.Examples.SETTINGS;
+import static health.countersign.gateway.x12.Examples.read;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Named.named;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.gateway.journal.Arrival;
+import health.countersign.gateway.journal.Details;
+import health.countersign.gateway.journal.Message;
+import health.countersign.gateway.journal.State;
+import io.vertx.core.buffer.Buffer;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ClaimFileTest {
+    private static final Instant AT = Instant.parse("2026-03-11T09:30:00Z");
+
+    @Test
+    void aProfessionalClaimKeepsItsNumbersCodesAndDigits() {
+        JsonNode claim = claims(read(PROFESSIONAL)).get(0);
+
+        assertThat(claim.path("identifier").findValuesAsText("value"))
+                .containsExactly("P-1001", "000004711", "BATCH-0310");
+        assertThat(claim.path("total")).hasToString("{\"value\":185.50,\"currency\":\"USD\"}");
+        assertThat(claim.path("diagnosis").findValuesAsText("code")).containsExactly("J06.9", "principal", "R05.1");
+        assertThat(claim.at("/item/0").findValuesAsText("code")).containsExactly("11", "99213", "25");
+        assertThat(claim.at("/item/0/diagnosisSequence")).hasToString("[1,2]");
+        assertThat(claim.at("/item/1").toString()).contains("HCPCSReleaseCodeSets", "63323016501", "2026-03-09");
+        assertThat(claim.at("/careTeam/0/provider/display").asText()).isEqualTo("ADA OKAFOR");
+        assertThat(claim.at("/insurance/0/preAuthRef/0").asText()).isEqualTo("AUTH-77");
+    }
+
+    @Test
+    void whatIsSaidOfAnotherPayerOrOfTheSubscriberIsNotTakenForTheClaimOrThePatient() {
+        SentClaim sent = read(PROFESSIONAL).claims().get(1);
+        JsonNode claim = ClaimForm.of(sent);
+
+        assertThat(claim.at("/insurer/display").asText()).isEqualTo("PRAIRIE MUTUAL");
+        assertThat(claim.path("insurance").findValuesAsText("sequence")).containsExactly("2", "1");
+        assertThat(claim.has("careTeam")).isFalse();
+        assertThat(PatientSearch.numbers(sent)).containsExactly("MRN-1002", "P-1002");
+        assertThat(PatientSearch.birthDate(sent).orElseThrow()).hasToString("2018-07-21");
+    }
+
+    @Test
+    void anInstitutionalClaimHasItsStayAndItsRevenueCodes() {
+        JsonNode claim = claims(read(INSTITUTIONAL)).get(0);
+
+        assertThat(claim.path("billablePeriod")).hasToString("{\"start\":\"2026-03-02\",\"end\":\"2026-03-05\"}");
+        assertThat(claim.path("item").findValuesAsText("code")).containsExactly("0120", "0120", "0360", "44970");
+        assertThat(claim.at("/diagnosis/0").findValuesAsText("code")).containsExactly("K35.80", "principal", "y");
+        assertThat(claim.at("/procedure/0").toString()).contains("0DTJ4ZZ", "2026-03-02");
+        assertThat(claim.path("supportingInfo").toString()).contains("\"343\"", "\"0111\"", "{\"value\":3}");
+    }
+
+    static Stream<Named<byte[]>> sameFile() {
+        String plain = PROFESSIONAL.replace("\n", "");
+        return Stream.of(
+                named("one line", plain.getBytes(UTF_8)),
+                named("CR LF", PROFESSIONAL.replace("\n", "\r\n").getBytes(UTF_8)),
+                named("CR LF ends segments", PROFESSIONAL.replace("~\n", "\r\n").getBytes(UTF_8)),
+                named("CR ends segments", PROFESSIONAL.replace("~\n", "\r").getBytes(UTF_8)),
+                named("wrapped at 80", plain.replaceAll(".{80}", "$0\r\n").getBytes(UTF_8)),
+                named("wrapped at 105", plain.replaceAll(".{105}", "$0\n").getBytes(UTF_8)),
+                named(
+                        "other delimiters",
+                        plain.replace('*', '|')
+                                .replace(':', '>')
+                                .replace('~', '\'')
+                                .getBytes(UTF_8)),
+                named(
+                        "control characters",
+                        plain.replace('*', '\u001d')
+                                .replace(':', '\u001f')
+                                .replace('~', '\u001c')
+                                .getBytes(UTF_8)),
+                named("a letter in ISA11", PROFESSIONAL.replace("*^*", "*U*").getBytes(UTF_8)),
+                named(
+                        "ISA without padding",
+                        PROFESSIONAL.replaceAll(" +\\*", "*").getBytes(UTF_8)),
+                named("space all around", ("\n " + PROFESSIONAL.replace("\n", " \n\n  ") + "\u001a").getBytes(UTF_8)),
+                named(
+                        "no last terminator",
+                        plain.substring(0, plain.length() - 1).getBytes(UTF_8)),
+                named("byte order mark", ("\ufeff" + PROFESSIONAL).getBytes(UTF_8)),
+                named("UTF-16", PROFESSIONAL.getBytes(UTF_16)),
+                named("UTF-16 without a mark", PROFESSIONAL.getBytes(UTF_16LE)),
+                named("Latin-1", PROFESSIONAL.getBytes(ISO_8859_1)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("sameFile")
+    void howeverAFileIsSavedItHoldsTheSameClaims(byte[] saved) {
+        ClaimFile file = ClaimFile.read(Buffer.buffer(saved), SETTINGS);
+
+        assertThat(file.problems()).isEmpty();
+        assertThat(claims(file)).isEqualTo(claims(read(PROFESSIONAL)));
+        assertThat(file.arrivals().stream().<JsonNode>map(each -> ClaimForm.of(ClaimFile.only(each.content()))))
+                .containsExactlyElementsOf(claims(file));
+        assertThat(file.claims().get(0).patientName().get(3)).isEqualTo("MUÑOZ");
+    }
+
+    @Test
+    void aFileMayHoldSeveralInterchangesEachWithItsDelimiters() {
+        ClaimFile file = read(PROFESSIONAL + INSTITUTIONAL.replace('*', '|'));
+
+        assertThat(file.arrivals()).extracting(Arrival::type).containsExactly("837P", "837P", "837I");
+        assertThat(Examples.segments(receipt(file).acknowledgment())).contains("AK9*A*1*1*1", "AK9|A|1|1|1");
+    }
+
+    @Test
+    void aWrongSumIsRefusedByNameAndTheOtherClaimGoesOn() {
+        Receipt receipt = receipt(read(PROFESSIONAL.replace("P-1001*185.50", "P-1001*185.51")));
+
+        assertThat(Examples.segments(receipt.acknowledgment()))
+                .containsSequence("AK1*HC*4711*005010X222A1", "AK2*837*0001*005010X222A1", "IK5*A", "AK9*A*1*1*1");
+        assertThat(Examples.segments(receipt.status()))
+                .containsSubsequence(
+                        "TRN*2*BATCH-0310",
+                        "QTY*90*1",
+                        "QTY*AA*1",
+                        "AMT*YU*90",
+                        "AMT*YY*185.51",
+                        "TRN*2*P-1001",
+                        "STC*A7:400*20260311*U*185.51********items-do-not-add-up - The total charge (CLM02) is 185.51,"
+                                + " but the service lines add up to 185.50.",
+                        "NM1*QC*1*LINDQVIST*TOVE****MI*W400500600",
+                        "STC*A1:19*20260311*WQ*90");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "*35.50*|*35,50*|Service line 2: SV102 is '35,50', which is no number",
+                "*35.50*|*35.505*|more than two decimals",
+                "D8*20260309|D8*20260230|Service line 1: DTP*472 is '20260230', which is no date",
+                "D8*20260309|RD8*20260309-20260301|ends before it begins",
+                "DTP*472|DTP*471|DTP*472 (service date) is missing",
+                "***1:2|***1:3|SV107 points to diagnosis '3', but the claim has 2",
+                "HC:99213:25|99213|SV101 has no procedure code",
+                "19750403|04/03/75|DMG02 is '04/03/75'",
+                "XX*1234567893|24*390000001|NM1*85 (billing provider) has no NPI",
+                "1745*CH|1745*RP|BHT06 is 'RP'",
+                "*0*P*:|*0*T*:|ISA15 is T"
+            })
+    void whatIsWrongWithAClaimIsNamed(String right, String wrong, String reason) {
+        ClaimFile file = read(PROFESSIONAL.replace(right, wrong));
+
+        assertThat(file.arrivals().get(0).rejection().orElseThrow()).contains(reason);
+        assertThat(Examples.segments(receipt(file).status()))
+                .anyMatch(segment -> segment.matches("STC\\*A[37].*\\*U\\*.*"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "SE*57|SE*56|IK5*R*4|SE01 counts '56', but there are 57",
+                "SE*57*0001|SE*57*0002|IK5*R*3|SE02 is '0002'",
+                "GE*1*|GE*2*|AK9*R*1*1*0*5|GE01 counts '2'",
+                "GE*1*4711|GE*1*4710|AK9*R*1*1*0*4|GE02 is '4710'",
+                "HL*4*3|HL*4*2|IK3*HL*36*2000*7|The HL at segment 36",
+                "ST*837|ST*270|IK5*R*1|Only 837",
+                "X222A1|X224A2|IK5*R*I6|005010X224A2"
+            })
+    void aBrokenEnvelopeIsRejectedInThe999AndKept(String right, String wrong, String segment, String problem) {
+        ClaimFile file = read(PROFESSIONAL.replace(right, wrong));
+
+        assertThat(file.problems()).singleElement().asString().contains(problem);
+        assertThat(file.arrivals())
+                .singleElement()
+                .matches(kept -> kept.rejection().isPresent());
+        assertThat(Examples.segments(receipt(file).acknowledgment())).contains(segment);
+        assertThat(receipt(file).status()).isEmpty();
+    }
+
+    @Test
+    void aWrongSumIsNamedAlsoInABrokenEnvelope() {
+        ClaimFile file = read(PROFESSIONAL.replace("SE*57", "SE*5").replace("P-1002*90", "P-1002*500"));
+
+        assertThat(file.problems()).hasSize(2).last().asString().startsWith("Claim P-1002: items-do-not-add-up");
+    }
+
+    @Test
+    void whatIsNoWholeInterchangeIsToldSo() {
+        assertThat(read("").problems().get(0)).contains("does not begin with an ISA");
+        assertThat(read(PROFESSIONAL.substring(0, 900)).problems().get(0)).contains("may be cut off");
+        assertThat(read(PROFESSIONAL + "CLM*1~").problems().get(0)).contains("follows the IEA");
+        assertThat(read(PROFESSIONAL.replace("SE*57*0001~", "")).problems().get(0))
+                .contains("SE");
+        assertThat(read(PROFESSIONAL.replace("IEA*1*000004711", "IEA*1*000004712"))
+                        .problems()
+                        .get(0))
+                .contains("IEA02");
+    }
+
+    @Test
+    void noDamageMakesReadingOrAnsweringFail() {
+        Random random = new Random(837);
+        for (int round = 0; round < 1_000; round++) {
+            char[] text = (round % 2 == 0 ? PROFESSIONAL : INSTITUTIONAL).toCharArray();
+            for (int damage = 0; damage < 2; damage++) {
+                text[random.nextInt(text.length)] = "*:~^ \n0A-.\u00e9\u0007".charAt(random.nextInt(12));
+            }
+            ClaimFile file = read(new String(text));
+
+            assertThat(file.arrivals()).isNotEmpty();
+            assertThat(receipt(file).json().path("claims")).hasSameSizeAs(file.claims());
+        }
+    }
+
+    private static List<JsonNode> claims(ClaimFile file) {
+        return file.claims().stream().<JsonNode>map(ClaimForm::of).toList();
+    }
+
+    /** As it is when the journal has just kept the file. */
+    private static Receipt receipt(ClaimFile file) {
+        List<Message> messages = file.arrivals().stream()
+                .map(arrival -> new Message(
+                        1,
+                        "ab".repeat(16),
+                        X12Format.NAME,
+                        arrival.rejection().isPresent() ? State.REJECTED : State.QUEUED,
+                        AT,
+                        AT,
+                        0,
+                        Optional.of(new Details(
+                                arrival.type(),
+                                arrival.numbers(),
+                                List.of(),
+                                arrival.rejection().orElse(""),
+                                List.of(),
+                                List.of()))))
+                .toList();
+        return new Receipt(file, messages, ZoneOffset.UTC);
+    }
+}

@@ -1,0 +1,46 @@
+package health.countersign.gateway.x12;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.gateway.x12.syntax.InterchangeReader;
+import health.countersign.platform.settings.Settings;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+
+/** Files with invented people. */
+final class Examples {
+    static final String PROFESSIONAL = text("professional.837");
+    static final String INSTITUTIONAL = text("institutional.837");
+    static final X12Settings SETTINGS = Settings.of(X12Settings.class, Map.of());
+
+    private Examples() {}
+
+    static ClaimFile read(String text) {
+        return ClaimFile.read(Buffer.buffer(text), SETTINGS);
+    }
+
+    /** The segments of an answer, after checking its counts and control numbers. */
+    static List<String> segments(String answer) {
+        assertThat(InterchangeReader.read(answer.getBytes(UTF_8)))
+                .flatExtracting(interchange -> interchange.groups())
+                .allSatisfy(group -> {
+                    assertThat(group.flaws()).isEmpty();
+                    assertThat(group.sets()).allMatch(set -> set.flaws().isEmpty());
+                });
+        assertThat(answer.lines().findFirst().orElseThrow()).hasSize(106);
+        return answer.lines().map(line -> line.substring(0, line.length() - 1)).toList();
+    }
+
+    private static String text(String name) {
+        try (InputStream file = Examples.class.getResourceAsStream(name)) {
+            return new String(file.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
