@@ -7,7 +7,8 @@ import java.time.Duration;
  * How messages are delivered.
  *
  * @param parallel how many at once; those about one patient go one after the other
- * @param longestPause between two tries of a message that waits; the first pause is a second, and each is twice the last
+ * @param longestPause between two tries of a message that waits; the first pause is a second, and each is twice the
+ *     last
  */
 public record DeliverySettings(
         @Default("16") int parallel, @Default("1m") Duration longestPause) {

@@ -24,7 +24,8 @@ public final class Journal {
     private static final String KEY_CHECK = "key check";
     private static final int ERASED_AT_ONCE = 500;
     private static final String EARLIER = """
-            SELECT other.place FROM holds mine JOIN holds other ON other.patient = mine.patient AND other.place < mine.place
+            SELECT other.place FROM holds mine
+            JOIN holds other ON other.patient = mine.patient AND other.place < mine.place
             WHERE mine.place =\s""";
 
     private final WorkerExecutor worker;

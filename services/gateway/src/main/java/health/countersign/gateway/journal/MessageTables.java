@@ -32,7 +32,8 @@ final class MessageTables {
         Optional<Message> known = find(id);
         if (known.isEmpty()) {
             file.update(
-                    "INSERT INTO messages (id, format, state, received, changed, due, tries) VALUES (?, ?, ?, ?, 0, 0, 0)",
+                    "INSERT INTO messages (id, format, state, received, changed, due, tries)"
+                            + " VALUES (?, ?, ?, ?, 0, 0, 0)",
                     id,
                     format,
                     State.QUEUED.word(),
