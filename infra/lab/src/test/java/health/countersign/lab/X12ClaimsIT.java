@@ -74,6 +74,7 @@ class X12ClaimsIT {
 
     private static GatewaySettings settings() {
         String issuer = "countersign-laptop";
+        Path journal = files.organization(new OrganizationId(BILLING)).resolve("gateway");
         Map<String, Object> auth = Map.of(
                 "audience", BILLING,
                 "issuers",
@@ -106,8 +107,7 @@ class X12ClaimsIT {
                         "auth", auth,
                         "organization", BILLING,
                         "service", address(BILLING).toString(),
-                        "journal",
-                                Map.of("directory", directory.resolve("journal").toString(), "key", "k".repeat(32)),
+                        "journal", Map.of("directory", journal.toString(), "key", "k".repeat(32)),
                         "delivery", Map.of("longest-pause", "1s"),
                         "x12", x12));
     }
@@ -242,7 +242,7 @@ class X12ClaimsIT {
         Path file = claim("X", "1", "100", "");
         Files.writeString(file, Files.readString(file).replace("CLM*X*100", "CLM*X*500"));
 
-        Said sum = submit(file);
+        Said sum = submit(file, "--url", gateway.toString());
         Said text = submit(Files.writeString(directory.resolve("letter.837"), "Dear billing office"));
 
         assertThat(List.of(sum.exit(), text.exit())).containsOnly(1);
@@ -300,7 +300,7 @@ class X12ClaimsIT {
     }
 
     private static Said submit(Path file, String... more) {
-        List<String> words = new ArrayList<>(List.of("submit", file.toString(), "--url", gateway.toString()));
+        List<String> words = new ArrayList<>(List.of("submit", file.toString()));
         words.addAll(List.of(more));
         return shell.run(words.toArray(String[]::new));
     }

@@ -4,6 +4,7 @@ import health.countersign.gateway.delivery.Courier;
 import health.countersign.gateway.delivery.Format;
 import health.countersign.gateway.delivery.Intake;
 import health.countersign.gateway.delivery.OwnService;
+import health.countersign.gateway.http.AddressFile;
 import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.x12.ClaimDesk;
@@ -75,7 +76,10 @@ public final class GatewayVerticle extends VerticleBase {
         formats.add(new X12Format(settings.x12(), service));
         courier.start();
         running.push(courier::stop);
-        return claims(journal, service, router).compose(watching -> serve(router));
+        return claims(journal, service, router)
+                .compose(watching -> serve(router))
+                .compose(serving ->
+                        new AddressFile(settings.journal().directory()).write(vertx, settings.http(), port()));
     }
 
     private Future<Void> claims(Journal journal, OwnService service, Router router) {

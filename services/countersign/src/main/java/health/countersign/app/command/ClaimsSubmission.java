@@ -8,11 +8,8 @@ import health.countersign.app.console.Exit;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.gateway.GatewaySettings;
+import health.countersign.gateway.http.AddressFile;
 import health.countersign.gateway.x12.syntax.X12Text;
-import health.countersign.platform.http.HttpSettings;
-import health.countersign.platform.settings.Settings;
-import health.countersign.platform.settings.SettingsException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -22,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -166,16 +162,12 @@ record ClaimsSubmission(Console console, CallerOptions caller, Duration patience
     }
 
     private URI address(OrganizationId organization) {
-        Path file = caller.directory().files().organization(organization).resolve("gateway.yaml");
+        Path folder = caller.directory().files().organization(organization).resolve("gateway");
         try {
-            HttpSettings http = Settings.read(GatewaySettings.class, Optional.of(file), Map.of())
-                    .http();
-            return URI.create((http.certificate().isPresent() ? "https" : "http") + "://localhost:" + http.port());
-        } catch (SettingsException none) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    "claims go to a gateway, and %s does not describe one: name it with --url".formatted(file),
-                    none);
+            return new AddressFile(folder).read();
+        } catch (IOException | IllegalArgumentException none) {
+            throw CommandFailure.unreachable(
+                    "claims go to a gateway, and none was started in %s: name one with --url".formatted(folder), none);
         }
     }
 }

@@ -1,0 +1,27 @@
+package health.countersign.gateway.http;
+
+import health.countersign.platform.http.HttpSettings;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Tells commands on the gateway's machine where it listens, as of its last start: its port may be any free one. */
+public record AddressFile(Path journalDirectory) {
+    public Future<Void> write(Vertx vertx, HttpSettings http, int port) {
+        String host = http.host().equals("0.0.0.0") || http.host().contains(":") ? "localhost" : http.host();
+        String address = (http.certificate().isPresent() ? "https://" : "http://") + host + ":" + port;
+        return vertx.fileSystem().writeFile(file().toString(), Buffer.buffer(address + "\n"));
+    }
+
+    public URI read() throws IOException {
+        return URI.create(Files.readString(file()).strip());
+    }
+
+    private Path file() {
+        return journalDirectory.resolve("address").toAbsolutePath();
+    }
+}
