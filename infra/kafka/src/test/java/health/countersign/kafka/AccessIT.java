@@ -9,9 +9,11 @@ import health.countersign.platform.access.AccessPlan;
 import health.countersign.platform.access.AccessRights;
 import health.countersign.platform.access.Principal;
 import health.countersign.platform.access.Principal.Part;
+import health.countersign.platform.log.AccessDenial;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.Topics;
+import health.countersign.platform.table.SharedTable;
 import health.countersign.validator.Members;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -128,6 +130,29 @@ class AccessIT {
                     admin.deleteTopics(List.of(Topic.ANSWERS.wire())).all().get());
             assertRefused(
                     () -> admin.describeAcls(AclBindingFilter.ANY).values().get());
+        }
+    }
+
+    @Test
+    void aNotificationServiceKeepsItsSubscriptionsWhereNoOtherMayLook(ThreeBrokers brokers) {
+        String topic = AccessPlan.subscriptions(Members.NORTH.value());
+        var own = brokers.settings(north(Part.NOTIFICATION));
+        Principal other = new Principal(Members.SOUTH.value(), Part.NOTIFICATION);
+        SharedTable table = await(SharedTable.open(brokers.vertx(), own, topic));
+
+        await(table.put("any", Optional.of(new byte[] {1}))
+                .compose(v -> table.lead())
+                .compose(v -> table.commit(Map.of("leader", Optional.of(new byte[] {2}))))
+                .compose(v -> table.refresh()));
+
+        assertThat(table.rows()).containsOnlyKeys("any", "leader");
+        await(table.close());
+        Throwable refused = ThreeBrokers.failure(SharedTable.open(brokers.vertx(), brokers.settings(other), topic));
+        assertThat(AccessDenial.of(refused, own)).isPresent();
+        try (var consumer = consumer(brokers, other, Optional.empty())) {
+            consumer.assign(List.of(new TopicPartition(topic, 0)));
+            assertThatThrownBy(() -> consumer.position(new TopicPartition(topic, 0)))
+                    .isInstanceOf(TopicAuthorizationException.class);
         }
     }
 

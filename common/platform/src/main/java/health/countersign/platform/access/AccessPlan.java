@@ -34,9 +34,6 @@ public record AccessPlan(List<Grant> grants, String application) {
     /** What every name begins with that this list may say something about, besides the application. */
     static final String OURS = "countersign";
 
-    /** Notification's own topics, one or more. */
-    static final String SUBSCRIPTIONS = "countersign.subscriptions.";
-
     public AccessPlan {
         grants = grants.stream().sorted(Grant.ORDER).toList();
     }
@@ -56,6 +53,11 @@ public record AccessPlan(List<Grant> grants, String application) {
         return Stream.of(Part.MEMBER, Part.VALIDATOR, Part.NOTIFICATION).map(part -> new Principal(organization, part));
     }
 
+    /** Topic, group and transactional id of the subscriptions that this organization's notification service keeps. */
+    public static String subscriptions(String organization) {
+        return OURS + ".subscriptions." + organization + ".v1";
+    }
+
     /** Topics that this part reads. */
     public static Set<Topic> reads(Part part) {
         return switch (part) {
@@ -64,13 +66,7 @@ public record AccessPlan(List<Grant> grants, String application) {
             case VALIDATOR -> EnumSet.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.SEALS, Topic.OUTCOMES);
             case NOTIFICATION ->
                 EnumSet.of(
-                        Topic.PROPOSALS,
-                        Topic.ANSWERS,
-                        Topic.BATCHES,
-                        Topic.SEALS,
-                        Topic.OUTCOMES,
-                        Topic.CONSORTIUM,
-                        Topic.SUBSCRIPTIONS);
+                        Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.SEALS, Topic.OUTCOMES, Topic.CONSORTIUM);
             case OPERATOR, BROKER -> EnumSet.allOf(Topic.class);
         };
     }
@@ -82,7 +78,7 @@ public record AccessPlan(List<Grant> grants, String application) {
                 EnumSet.of(
                         Topic.PROPOSALS, Topic.ANSWERS, Topic.SEALS, Topic.CONSORTIUM, Topic.KEYS, Topic.DEAD_LETTERS);
             case VALIDATOR -> EnumSet.of(Topic.BATCHES, Topic.OUTCOMES, Topic.DEAD_LETTERS);
-            case NOTIFICATION -> EnumSet.of(Topic.SUBSCRIPTIONS);
+            case NOTIFICATION -> EnumSet.noneOf(Topic.class);
             case OPERATOR, BROKER -> EnumSet.allOf(Topic.class);
         };
     }
@@ -117,11 +113,7 @@ public record AccessPlan(List<Grant> grants, String application) {
                         Stream.of(Grant.beginning(
                                 principal, ResourceType.GROUP, OURS + "." + principal.name() + ".", READ, DESCRIBE)));
             case VALIDATOR -> Stream.concat(topics(principal), streams(principal, application));
-            case NOTIFICATION ->
-                Stream.concat(
-                        topics(principal),
-                        Stream.of(
-                                Grant.beginning(principal, ResourceType.TOPIC, SUBSCRIPTIONS, READ, WRITE, DESCRIBE)));
+            case NOTIFICATION -> Stream.concat(topics(principal), table(principal));
             case OPERATOR, BROKER -> Stream.of();
         };
     }
@@ -140,6 +132,15 @@ public record AccessPlan(List<Grant> grants, String application) {
             }
             return Grant.exactly(principal, ResourceType.TOPIC, topic.wire(), operations.toArray(AclOperation[]::new));
         });
+    }
+
+    /** A notification service creates the topic of its subscriptions itself, and no other may touch it. */
+    private static Stream<Grant> table(Principal principal) {
+        String name = subscriptions(principal.name());
+        return Stream.of(
+                Grant.exactly(principal, ResourceType.GROUP, name, READ, DESCRIBE),
+                Grant.exactly(principal, ResourceType.TRANSACTIONAL_ID, name, WRITE, DESCRIBE),
+                Grant.exactly(principal, ResourceType.TOPIC, name, CREATE, READ, WRITE, DESCRIBE, DESCRIBE_CONFIGS));
     }
 
     /** Kafka Streams names its groups, transactions and changelogs after its application, and makes the latter. */

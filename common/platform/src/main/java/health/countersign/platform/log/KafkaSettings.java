@@ -98,7 +98,8 @@ public record KafkaSettings(
         return config;
     }
 
-    Map<String, Object> producer() {
+    /** For an idempotent producer that waits for all replicas. */
+    public Map<String, Object> producer() {
         Map<String, Object> config = common();
         config.put("acks", "all");
         config.put("enable.idempotence", true);
@@ -119,7 +120,7 @@ public record KafkaSettings(
     }
 
     /** Without a group: positions are the caller's affair. */
-    Map<String, Object> reader() {
+    public Map<String, Object> reader() {
         Map<String, Object> config = common();
         config.put("isolation.level", "read_committed");
         config.put("enable.auto.commit", false);
@@ -134,7 +135,8 @@ public record KafkaSettings(
         return config;
     }
 
-    Map<String, Object> consumer(String group) {
+    /** For a member of this group. */
+    public Map<String, Object> consumer(String group) {
         Map<String, Object> config = reader();
         config.put("group.id", group);
         config.put("auto.offset.reset", "earliest");

@@ -45,7 +45,7 @@ public enum Topic {
     WRAPS("wraps", Keep.FOREVER),
     /** What could not be processed, byte for byte, with its reason. */
     DEAD_LETTERS("dead-letters", Keep.FOREVER),
-    /** Notification's own: who wants to hear what, the latest word for each subscription. */
+    /** Reserved. Each notification service keeps its subscriptions in a topic of its own. */
     SUBSCRIPTIONS("subscriptions", Keep.LATEST),
     /** Keys and contents for readers that lack them, by card, section and reader; receipts of erasures. */
     KEYS("keys", Keep.LATEST);

@@ -38,8 +38,36 @@ class AccessPlanTest {
                         "countersign.outcomes.v1",
                         "countersign.dead-letters.v1",
                         "countersign-validator-*");
-        assertThat(written("hospital-a.notification"))
-                .containsExactlyInAnyOrder("countersign.subscriptions.v1", "countersign.subscriptions.*");
+        assertThat(written("hospital-a.notification")).containsExactly("countersign.subscriptions.hospital-a.v1");
+    }
+
+    @Test
+    void onlyItsOwnNotificationServiceHasRightsToAnOrganizationsSubscriptions() {
+        assertThat(PLAN.bindings())
+                .filteredOn(binding -> binding.pattern().name().equals(AccessPlan.subscriptions("hospital-a"))
+                        || (binding.pattern().patternType() == PatternType.PREFIXED
+                                && AccessPlan.subscriptions("hospital-a")
+                                        .startsWith(binding.pattern().name())))
+                .extracting(binding -> binding.entry().principal())
+                .containsOnly("User:hospital-a.notification");
+    }
+
+    @Test
+    void rightsToAllSubscriptionsThatAnEarlierVersionGaveMakeWayForThoseToOnesOwn() {
+        List<AclBinding> own = PLAN.bindings().stream()
+                .filter(binding -> binding.pattern().name().startsWith("countersign.subscriptions.hospital-"))
+                .toList();
+        List<AclBinding> shared = Stream.of("User:hospital-a.notification", "User:hospital-b.notification")
+                .map(principal -> binding(principal, "countersign.subscriptions.", PatternType.PREFIXED))
+                .toList();
+        List<AclBinding> known = new ArrayList<>(PLAN.bindings());
+        known.removeAll(own);
+        known.addAll(shared);
+
+        Difference difference = Difference.of(PLAN, known, Set.of());
+
+        assertThat(difference.missing()).isNotEmpty().containsExactlyInAnyOrderElementsOf(own);
+        assertThat(difference.surplus()).containsExactlyInAnyOrderElementsOf(shared);
     }
 
     @Test
@@ -59,11 +87,14 @@ class AccessPlanTest {
     }
 
     @Test
-    void onlyAValidatorMakesTopicsAndOnlyItsApplications() {
+    void validatorsAndNotificationServicesMakeOnlyTheirOwnTopics() {
         assertThat(PLAN.bindings())
                 .filteredOn(binding -> binding.entry().operation() == AclOperation.CREATE)
                 .extracting(binding -> binding.pattern().name())
-                .containsOnly("countersign-validator-");
+                .containsOnly(
+                        "countersign-validator-",
+                        AccessPlan.subscriptions("hospital-a"),
+                        AccessPlan.subscriptions("hospital-b"));
         assertThat(PLAN.bindings()).noneMatch(binding -> binding.pattern().resourceType() == ResourceType.CLUSTER);
     }
 

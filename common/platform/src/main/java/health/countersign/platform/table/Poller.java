@@ -1,0 +1,70 @@
+package health.countersign.platform.table;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+
+/** A Kafka consumer on a thread of its own, which polls until it is closed or fails. */
+final class Poller {
+    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final Duration CLOSE = Duration.ofSeconds(2);
+
+    private final Context context;
+    private final Promise<Void> ended = Promise.promise();
+    private volatile KafkaConsumer<String, byte[]> consumer;
+    private volatile boolean closed;
+
+    /** Both steps run on its thread. */
+    Poller(
+            Context context,
+            Map<String, Object> config,
+            Consumer<KafkaConsumer<String, byte[]>> begin,
+            BiConsumer<KafkaConsumer<String, byte[]>, ConsumerRecords<String, byte[]>> polled) {
+        this.context = context;
+        Thread thread = new Thread(() -> run(config, begin, polled), "table-poller");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void run(
+            Map<String, Object> config,
+            Consumer<KafkaConsumer<String, byte[]>> begin,
+            BiConsumer<KafkaConsumer<String, byte[]>, ConsumerRecords<String, byte[]>> polled) {
+        try {
+            consumer = new KafkaConsumer<>(config, new StringDeserializer(), new ByteArrayDeserializer());
+            try {
+                begin.accept(consumer);
+                while (!closed) {
+                    polled.accept(consumer, consumer.poll(POLL));
+                }
+            } finally {
+                consumer.close(CloseOptions.timeout(CLOSE));
+            }
+            context.runOnContext(v -> ended.complete());
+        } catch (RuntimeException failure) { // the outermost edge of this thread
+            context.runOnContext(v -> ended.fail(failure));
+        }
+    }
+
+    /** Fails with what ended it. */
+    Future<Void> ended() {
+        return ended.future();
+    }
+
+    Future<Void> close() {
+        closed = true;
+        if (consumer != null) {
+            consumer.wakeup();
+        }
+        return ended().otherwiseEmpty();
+    }
+}

@@ -1,0 +1,67 @@
+package health.countersign.platform.table;
+
+import health.countersign.platform.log.KafkaSettings;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicExistsException;
+
+/** The topic of a table: one partition, compacted. */
+record TableTopic(Context context, Admin admin, String name) {
+    private static final String CLEANUP = "cleanup.policy";
+    private static final String COMPACT = "compact";
+
+    TopicPartition partition() {
+        return new TopicPartition(name, 0);
+    }
+
+    /** Creates it, or checks the one that is there. */
+    Future<Void> create(KafkaSettings settings) {
+        Map<String, String> config = new HashMap<>();
+        config.put(CLEANUP, COMPACT);
+        config.put("compression.type", "uncompressed");
+        // Only closed segments are compacted, and every start reads all that is left.
+        config.put("segment.bytes", String.valueOf(16 * 1024 * 1024));
+        config.put("segment.ms", String.valueOf(Duration.ofHours(1).toMillis()));
+        settings.confirming().ifPresent(count -> config.put("min.insync.replicas", String.valueOf(count)));
+        Optional<Short> copies =
+                Optional.of(settings.replication()).filter(count -> count > 0).map(Integer::shortValue);
+        NewTopic topic = new NewTopic(name, Optional.of(1), copies).configs(config);
+        return future(admin.createTopics(List.of(topic)).all())
+                .recover(failure -> failure instanceof TopicExistsException ? check() : Future.failedFuture(failure));
+    }
+
+    private Future<Void> check() {
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
+        return future(admin.describeConfigs(List.of(topic)).values().get(topic))
+                .compose(config -> COMPACT.equals(config.get(CLEANUP).value())
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(
+                                new IllegalStateException(name + " must have " + CLEANUP + "=" + COMPACT)));
+    }
+
+    /** The offset after the last record, be its transaction open or not. */
+    Future<Long> end() {
+        return future(admin.listOffsets(Map.of(partition(), OffsetSpec.latest()))
+                        .partitionResult(partition()))
+                .map(ListOffsetsResultInfo::offset);
+    }
+
+    private <T> Future<T> future(KafkaFuture<T> future) {
+        return Future.fromCompletionStage(future.toCompletionStage(), context)
+                .recover(failure ->
+                        Future.failedFuture(failure instanceof CompletionException ? failure.getCause() : failure));
+    }
+}

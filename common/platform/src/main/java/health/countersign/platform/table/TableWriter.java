@@ -1,0 +1,99 @@
+package health.countersign.platform.table;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.producer.Callback;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** A Kafka producer, made when it is first used, on a thread of its own: it blocks its caller. */
+final class TableWriter {
+    private final Context context;
+    private final Map<String, Object> config;
+    private final String topic;
+    private final ExecutorService caller = Executors.newSingleThreadExecutor(TableWriter::thread);
+    private Producer<String, byte[]> producer;
+    private boolean closed;
+
+    TableWriter(Context context, Map<String, Object> config, String topic) {
+        this.context = context;
+        this.config = config;
+        this.topic = topic;
+    }
+
+    /** Writes one record, outside of a transaction. */
+    Future<Void> put(String key, Optional<byte[]> value) {
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        Callback end = (metadata, failure) -> {
+            if (failure == null) {
+                written.complete(null);
+            } else {
+                written.completeExceptionally(failure);
+            }
+        };
+        return call(kafka -> send(kafka, key, value, end)).compose(v -> Future.fromCompletionStage(written, context));
+    }
+
+    /** Ends the transactions of all earlier producers with the same transactional id, for good. */
+    Future<Void> fence() {
+        return call(Producer::initTransactions);
+    }
+
+    /** Writes all or nothing. */
+    Future<Void> commit(Map<String, Optional<byte[]>> changes) {
+        return call(kafka -> {
+            kafka.beginTransaction();
+            changes.forEach((key, value) -> send(kafka, key, value, null));
+            kafka.commitTransaction();
+        });
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback or the commit hears the same
+    private void send(Producer<String, byte[]> kafka, String key, Optional<byte[]> value, Callback end) {
+        kafka.send(new ProducerRecord<>(topic, 0, key, value.orElse(null)), end);
+    }
+
+    private Future<Void> call(Consumer<Producer<String, byte[]>> work) {
+        try {
+            return Future.fromCompletionStage(CompletableFuture.runAsync(() -> work.accept(open()), caller), context);
+        } catch (RejectedExecutionException tooLate) {
+            return Future.failedFuture(tooLate);
+        }
+    }
+
+    private synchronized Producer<String, byte[]> open() {
+        if (closed) {
+            throw new IllegalStateException("the table is closed");
+        }
+        if (producer == null) {
+            producer = new KafkaProducer<>(config, new StringSerializer(), new ByteArraySerializer());
+        }
+        return producer;
+    }
+
+    /** What is under way fails. Blocks for a moment. */
+    synchronized void close() {
+        closed = true;
+        caller.shutdown();
+        if (producer != null) {
+            producer.close(Duration.ZERO);
+        }
+    }
+
+    private static Thread thread(Runnable work) {
+        Thread thread = new Thread(work, "table-writer");
+        thread.setDaemon(true);
+        return thread;
+    }
+}
