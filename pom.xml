@@ -79,6 +79,7 @@
     <assertj.version>3.27.7</assertj.version>
     <axe-core.version>4.11.3</axe-core.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <bigchaindb-driver.version>1.2</bigchaindb-driver.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <byte-buddy.version>1.18.3</byte-buddy.version>
@@ -658,6 +659,11 @@
           <groupId>org.awaitility</groupId>
           <artifactId>awaitility</artifactId>
           <version>${awaitility.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.standardwebhooks</groupId>
+          <artifactId>standardwebhooks</artifactId>
+          <version>${standardwebhooks.version}</version>
         </dependency>
         <dependency>
           <groupId>net.bytebuddy</groupId>

@@ -35,11 +35,16 @@ record ClientKit(Path interpreter, Path packages, Path scripts) {
 
     /** Clients from npm. */
     static ClientKit javascript() {
+        return javascript("javascript");
+    }
+
+    /** Those that the scripts of this folder need. */
+    static ClientKit javascript(String folder) {
         Path node = RealPart.require(() -> Programs.require("node", NODE));
         Path npm = RealPart.require(() -> Programs.require("npm", NODE));
         requireSuccess(
                 List.of(node.toString(), "-e", "process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)"), NODE);
-        Path scripts = scripts("javascript");
+        Path scripts = scripts(folder);
         // Without what only React Native would use, which is nine tenths of it.
         String flags = "--omit=optional --legacy-peer-deps --ignore-scripts --no-audit --no-fund";
         List<String> install = new ArrayList<>(List.of(npm.toString(), "ci"));

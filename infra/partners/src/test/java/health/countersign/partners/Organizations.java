@@ -27,6 +27,8 @@ import health.countersign.member.MemberVerticle;
 import health.countersign.member.keys.Agreement;
 import health.countersign.member.keys.ConsortiumFounding;
 import health.countersign.member.review.RuleBook;
+import health.countersign.notification.NotificationSettings;
+import health.countersign.notification.NotificationVerticle;
 import health.countersign.platform.Program;
 import health.countersign.platform.settings.Settings;
 import health.countersign.processes.FreePorts;
@@ -56,6 +58,7 @@ final class Organizations implements AutoCloseable {
     private EmbeddedBroker broker;
     private EmbeddedLedgerNode ledger;
     private Program validator;
+    private int notificationPort;
 
     private Organizations(Vertx vertx, ReverseProxy proxy, Path directory) {
         this.vertx = vertx;
@@ -121,6 +124,24 @@ final class Organizations implements AutoCloseable {
             case "billing" -> BillingRules.book(settings.ruleSettings());
             default -> MedicalRules.book(settings.ruleSettings());
         };
+    }
+
+    /** Starts the notification service of hospital-a, which may post to this machine. */
+    Program startNotification() {
+        Path file = folders.get("hospital-a").settings(ProgramKind.NOTIFICATION);
+        Map<String, String> environment = Map.of("COUNTERSIGN_WEBHOOKS_NETWORKS", "127.0.0.1");
+        NotificationSettings settings = Settings.read(NotificationSettings.class, Optional.of(file), environment);
+        notificationPort = settings.http().port();
+        return Program.start(settings, NotificationVerticle::new).await();
+    }
+
+    String notificationUrl() {
+        return "http://127.0.0.1:" + notificationPort;
+    }
+
+    /** A token for that service. */
+    String watching(String organization) {
+        return LocalTokens.of(files).watching(new OrganizationId(organization), "partner", Scopes.ALL);
     }
 
     void stop(String organization) {

@@ -1,26 +1,50 @@
 package health.countersign.notification;
 
 import health.countersign.domain.ConsortiumVersion;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Subject;
+import io.netty.util.NetUtil;
+import io.vertx.core.http.HttpServerRequest;
+import java.net.URI;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** The envelope of a notification: CloudEvents 1.0 in JSON, with our extensions. */
 final class CloudEvent {
-    private static final String SCHEMA = "/schemas/notification-v1.json#";
-
     private final String consortium;
+    private final Map<String, URI> services;
+    private final Optional<URI> publicUrl;
 
-    CloudEvent(ConsortiumVersion version) {
+    /**
+     * @param services where the services of organizations are, as far as that is known
+     * @param publicUrl where this one is; without it, where each subscriber has reached it
+     */
+    CloudEvent(ConsortiumVersion version, Map<String, URI> services, Optional<URI> publicUrl) {
         this.consortium = "urn:countersign:" + version.id();
+        this.services = services;
+        this.publicUrl = publicUrl;
+    }
+
+    /** The address of this service for whoever sends this request. */
+    static String address(HttpServerRequest request) {
+        boolean tls = request.isSSL() || "https".equalsIgnoreCase(request.getHeader("x-forwarded-proto"));
+        String local = request.localAddress().hostAddress();
+        String authority = request.authority() == null
+                        || request.authority().host().isEmpty()
+                ? NetUtil.toSocketAddressString(local, request.localAddress().port())
+                : request.authority().toString();
+        return (tls ? "https://" : "http://") + authority;
     }
 
     /**
      * The envelope as a JSON tree.
      *
      * @param sequence of the notification within the subscription, from 1, without gaps
+     * @param address at which the subscriber has reached this service
      */
-    Map<String, Object> tree(Notification notification, long sequence) {
+    Map<String, Object> tree(Notification notification, long sequence, OrganizationId subscriber, String address) {
         Map<String, Object> tree = new LinkedHashMap<>();
         String card = notification.change().subject().card().value();
         tree.put("specversion", "1.0");
@@ -30,7 +54,7 @@ final class CloudEvent {
         tree.put("subject", card);
         tree.put("time", notification.time().toString());
         tree.put("datacontenttype", "application/json");
-        tree.put("dataschema", SCHEMA + notification.step().wire());
+        tree.put("dataschema", schema(address, notification.step().wire()));
         tree.put("sequence", Long.toString(sequence));
         tree.put("partitionkey", card);
         tree.put("proposalid", notification.change().subject().change().hex());
@@ -38,11 +62,29 @@ final class CloudEvent {
             tree.put("txid", position.transaction());
             tree.put("height", position.height());
         });
-        tree.put("data", data(notification));
+        tree.put("data", data(notification, subscriber));
         return tree;
     }
 
-    private static Map<String, Object> data(Notification notification) {
+    /** An event that is about a subscription, and about no card. */
+    Map<String, Object> announcement(String name, String id, Instant time, Map<String, Object> data, String address) {
+        Map<String, Object> tree = new LinkedHashMap<>();
+        tree.put("specversion", "1.0");
+        tree.put("id", id);
+        tree.put("source", consortium + ":subscriptions");
+        tree.put("type", "health.countersign." + name + ".v1");
+        tree.put("time", time.toString());
+        tree.put("datacontenttype", "application/json");
+        tree.put("dataschema", schema(address, name));
+        tree.put("data", data);
+        return tree;
+    }
+
+    private String schema(String address, String name) {
+        return publicUrl.map(CloudEvent::base).orElse(address) + EventDocuments.SCHEMAS + "#" + name;
+    }
+
+    private Map<String, Object> data(Notification notification, OrganizationId subscriber) {
         Subject subject = notification.change().subject();
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("change", subject.change().hex());
@@ -50,7 +92,17 @@ final class CloudEvent {
         data.put("section", subject.section().wire());
         data.put("author", subject.author().value());
         data.putAll(notification.data());
+        if (notification.step() == Step.COMMITTED) {
+            URI service = services.get(subscriber.value());
+            String fhir = service == null ? "" : base(service) + "/fhir/";
+            data.put("provenance", fhir + "Provenance/" + subject.change().hex());
+        }
         return data;
+    }
+
+    private static String base(URI address) {
+        String text = address.toString();
+        return text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
     }
 
     private String source(Notification notification) {

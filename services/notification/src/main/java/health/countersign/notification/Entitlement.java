@@ -53,6 +53,10 @@ final class Entitlement {
         }
     }
 
+    boolean reads(OrganizationId organization, Section section) {
+        return reads().getOrDefault(organization, Set.of()).contains(section);
+    }
+
     boolean sees(OrganizationId organization, ChangeFacts change) {
         Set<Section> sections = reads().get(organization);
         if (sections == null) {

@@ -133,7 +133,8 @@ final class EventsApi {
     private void begin(RoutingContext context, EventIds ids, Subscription.Request request, List<Gap> missing) {
         HttpServerResponse response = context.response();
         EventsOutlet outlet = new EventsOutlet(response, ids);
-        Subscription subscription = new Subscription(vertx, streams, ids.subscriber(), request, outlet);
+        Subscription subscription = new Subscription(
+                vertx, streams.at(CloudEvent.address(context.request())), ids.subscriber(), request, outlet);
         outlet.gives(subscription);
         response.endHandler(v -> finish(outlet)).closeHandler(v -> finish(outlet));
         subscription

@@ -1,6 +1,7 @@
 package health.countersign.notification;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.notification.webhook.SubscriptionsApi;
 import health.countersign.platform.http.ApiDocument;
 import health.countersign.platform.http.ApiPage;
 import io.vertx.core.Handler;
@@ -15,17 +16,19 @@ record NotificationApi(
         TicketApi tickets,
         ConsortiumApi consortium,
         ReadsApi reads,
-        TraceApi trace) {
+        TraceApi trace,
+        SubscriptionsApi subscriptions) {
     private static final ApiPage PAGE = new ApiPage(document());
 
     /** The OpenAPI document of these endpoints. */
     static ObjectNode document() {
-        return ApiDocument.beside(NotificationApi.class, "schemas.yaml");
+        return ApiDocument.beside(NotificationApi.class, "schemas.yaml", "subscriptions.yaml");
     }
 
-    /** Adds that document, and the page that shows it; both are open to everybody. */
+    /** Adds that document, the page that shows it, and the documents of events; all are open to everybody. */
     static void mountPage(Router router) {
         PAGE.mount(router);
+        EventDocuments.mount(router);
     }
 
     void mount(Router router) {
@@ -35,5 +38,6 @@ record NotificationApi(
         router.get("/v1/consortium").handler(bearer).handler(consortium);
         router.get("/v1/reads").handler(bearer).handler(reads);
         router.get("/v1/trace/:anything").handler(bearer).handler(trace);
+        subscriptions.mount(router, bearer);
     }
 }

@@ -1,6 +1,7 @@
 package health.countersign.notification;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.notification.webhook.WebhookSettings;
 import health.countersign.platform.ProgramSettings;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.http.HttpSettings;
@@ -22,12 +23,14 @@ import java.util.Set;
  *
  * @param consortium file of the signed consortium document and its annex
  * @param catalogue JSON file of code to sentence, shown with refusals; without it codes stand alone
- * @param cursorKey authenticates cursors: the same for all replicas and over restarts, at least 32 bytes
+ * @param cursorKey authenticates cursors and encrypts subscriptions: the same for all replicas and over restarts, at
+ *     least 32 bytes
  * @param window how many notifications are kept in memory, of about a kilobyte each, and so many changes that ended;
  *     older ones are read from the log again
  * @param services where browsers reach the services of organizations, such as {@code https://records.hospital-a.example},
- *     which the dashboard asks for the numbers of claims
+ *     which the dashboard asks for the numbers of claims, and at which events name the Provenance of a change
  * @param stream what subscribers are granted
+ * @param webhooks how events are sent to endpoints
  */
 public record NotificationSettings(
         ManagementSettings management,
@@ -40,7 +43,8 @@ public record NotificationSettings(
         Secret cursorKey,
         @Default("50000") int window,
         Map<String, URI> services,
-        StreamSettings stream)
+        StreamSettings stream,
+        WebhookSettings webhooks)
         implements ProgramSettings {
     public NotificationSettings {
         services = Map.copyOf(services);
@@ -74,6 +78,7 @@ public record NotificationSettings(
      * @param origins origins of other pages from which browsers may connect, such as {@code https://portal.example}
      * @param reads file of the record of who heard of which card; without it {@code reads-of-streams.jsonl} beside the
      *     consortium file
+     * @param publicUrl where subscribers reach this service; without it, what each request says
      */
     public record StreamSettings(
             @Default("30s") Duration heartbeat,
@@ -81,9 +86,15 @@ public record NotificationSettings(
             @Default("12h") Duration session,
             @Default("1000") int connections,
             Set<String> origins,
-            Optional<Path> reads) {
+            Optional<Path> reads,
+            Optional<URI> publicUrl) {
         public StreamSettings {
             origins = Set.copyOf(origins);
+            if (publicUrl
+                    .filter(url -> !url.toString().matches("https?://[^/?#]+(/[^?#]*)?"))
+                    .isPresent()) {
+                throw new IllegalArgumentException("'public-url' must be like https://stream.hospital-a.example");
+            }
             if (connections < 1 || heartbeat.isZero() || slow.isZero() || session.isZero()) {
                 throw new IllegalArgumentException("'connections' and all durations must be positive");
             }

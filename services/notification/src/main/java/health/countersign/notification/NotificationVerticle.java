@@ -3,6 +3,9 @@ package health.countersign.notification;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.ledger.Ed25519;
+import health.countersign.notification.webhook.Resolver;
+import health.countersign.notification.webhook.SystemResolver;
+import health.countersign.notification.webhook.Webhooks;
 import health.countersign.platform.Platform;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.PageSignIn;
@@ -12,27 +15,37 @@ import health.countersign.platform.http.HttpApi;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topics;
 import io.micrometer.core.instrument.Gauge;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 
-/** Wires the notification service: the log, the streams and the dashboard. */
+/** Wires the notification service: the log, the streams, the webhooks and the dashboard. */
 public final class NotificationVerticle extends VerticleBase {
     private final NotificationSettings settings;
     private final Platform platform;
     private final SignatureVerifier verifier = Ed25519.preferred();
+    private final Function<Context, Resolver> resolver;
     private EventLog log;
     private Versions versions;
     private Narration narration;
     private StreamApi sockets;
     private EventsApi events;
+    private Webhooks webhooks;
     private HttpServer server;
 
     public NotificationVerticle(NotificationSettings settings, Platform platform) {
+        this(settings, platform, SystemResolver::new);
+    }
+
+    /** @param resolver makes what finds the addresses of webhooks' endpoints */
+    NotificationVerticle(NotificationSettings settings, Platform platform, Function<Context, Resolver> resolver) {
+        this.resolver = resolver;
         this.settings = settings;
         this.platform = platform;
     }
@@ -87,15 +100,11 @@ public final class NotificationVerticle extends VerticleBase {
         ReadsFile reads = new ReadsFile(settings.reads());
         StreamRecorder recorder = new StreamRecorder(vertx, reads, platform.clock());
         recorder.begin().onSuccess(platform::recordBegins);
-        Streams streams = new Streams(
-                narration.window(),
-                narration.archive(),
-                entitlement,
-                new CloudEvent(agreed.consortium().document().version()),
-                cursors,
-                new FilterReader(versions::inForce),
-                recorder,
-                new Told(narration.window(), platform.clock(), settings.window()));
+        Streams streams = streams(agreed, entitlement, cursors, recorder);
+        Webhooks.Access access = new Webhooks.Access(settings.kafka(), settings.cursorKey(), resolver.apply(context));
+        webhooks =
+                new Webhooks(vertx, platform.clock(), settings.webhooks(), access, new WebhookStreams(vertx, streams));
+        webhooks.start(platform);
         Tickets tickets =
                 new Tickets(platform.clock(), secret(), settings.stream().session());
         Bearer bearer = new Bearer(authenticator);
@@ -111,11 +120,28 @@ public final class NotificationVerticle extends VerticleBase {
                         new TicketApi(tickets),
                         new ConsortiumApi(versions, entitlement, agreed.sentences(), narration.voices()),
                         new ReadsApi(vertx, entitlement, reads, recorder),
-                        new TraceApi(streams))
+                        new TraceApi(streams),
+                        webhooks.api())
                 .mount(router);
         NotificationApi.mountPage(router);
         Dashboard.on(router, PageSignIn.of(SmartConfiguration.of(settings.auth())), settings.services());
         return HttpApi.serve(vertx, router, settings.http()).onSuccess(serving -> server = serving);
+    }
+
+    private Streams streams(Agreed agreed, Entitlement entitlement, CursorCodec cursors, StreamRecorder recorder) {
+        return new Streams(
+                narration.window(),
+                narration.archive(),
+                entitlement,
+                new CloudEvent(
+                        agreed.consortium().document().version(),
+                        settings.services(),
+                        settings.stream().publicUrl()),
+                cursors,
+                new FilterReader(versions::inForce),
+                recorder,
+                new Told(narration.window(), platform.clock(), settings.window()),
+                "");
     }
 
     private void gauges(Map<String, IntSupplier> connections) {
@@ -135,7 +161,8 @@ public final class NotificationVerticle extends VerticleBase {
             events.closeAll();
         }
         Future<Void> served = server == null ? Future.succeededFuture() : HttpApi.stop(server);
-        return served.eventually(() -> narration == null ? Future.succeededFuture() : narration.stop())
+        return served.eventually(() -> webhooks == null ? Future.succeededFuture() : webhooks.stop())
+                .eventually(() -> narration == null ? Future.succeededFuture() : narration.stop())
                 .eventually(() -> log == null ? Future.succeededFuture() : log.close());
     }
 }

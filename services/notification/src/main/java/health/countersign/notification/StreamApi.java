@@ -78,10 +78,11 @@ final class StreamApi {
         }
         HttpApi.lasting(context);
         Future<Reader> reader = reader(request);
+        String address = CloudEvent.address(request);
         request.toWebSocket()
                 .onSuccess(socket -> {
                     socket.pause();
-                    reader.onSuccess(known -> accept(socket, known, request.params()))
+                    reader.onSuccess(known -> accept(socket, known, request.params(), address))
                             .onFailure(
                                     v -> socket.close(CloseCode.UNAUTHENTICATED.number(), "no valid ticket or token"));
                 })
@@ -104,7 +105,7 @@ final class StreamApi {
                 : Future.failedFuture("neither ticket nor token");
     }
 
-    private void accept(ServerWebSocket socket, Reader reader, MultiMap query) {
+    private void accept(ServerWebSocket socket, Reader reader, MultiMap query, String address) {
         OrganizationId subscriber = reader.organization();
         if (!streams.entitlement().isMember(subscriber)) {
             socket.close(CloseCode.WITHDRAWN.number(), "the organization is not a member of the consortium");
@@ -114,7 +115,7 @@ final class StreamApi {
             socket.close(CloseCode.WITHDRAWN.number(), "the token lacks the scope " + Scopes.READ);
             return;
         }
-        StreamSocket stream = new StreamSocket(vertx, streams, socket, reader);
+        StreamSocket stream = new StreamSocket(vertx, streams.at(address), socket, reader);
         stream.open();
         if (stopping) {
             sendAway(stream);

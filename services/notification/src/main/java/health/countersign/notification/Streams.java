@@ -3,9 +3,14 @@ package health.countersign.notification;
 import health.countersign.domain.OrganizationId;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Map;
 import java.util.Optional;
 
-/** What all subscriptions of this process share. */
+/**
+ * What all subscriptions of this process share.
+ *
+ * @param address at which one subscriber has reached this service; empty before {@link #at}
+ */
 record Streams(
         Window window,
         Feed.Archive archive,
@@ -14,7 +19,8 @@ record Streams(
         CursorCodec cursors,
         FilterReader filters,
         StreamRecorder recorder,
-        Told told) {
+        Told told,
+        String address) {
     /** Begin with what comes next; the default. */
     static final String NOW = "now";
 
@@ -25,6 +31,16 @@ record Streams(
     static final String RECENT = "recent";
 
     static final int RECENT_ENTRIES = 5_000;
+
+    /** The same for a subscriber that has reached this service there. */
+    Streams at(String reached) {
+        return new Streams(window, archive, entitlement, envelope, cursors, filters, recorder, told, reached);
+    }
+
+    /** A notification as this subscriber gets it. */
+    Map<String, Object> event(Notification notification, long sequence, OrganizationId subscriber) {
+        return envelope.tree(notification, sequence, subscriber, address);
+    }
 
     /** The time at which somebody wants to begin, if that is what a text says; no cursor looks like one. */
     static Optional<Instant> time(String cursor) {

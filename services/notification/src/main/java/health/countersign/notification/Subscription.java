@@ -23,6 +23,11 @@ final class Subscription implements Feed.Taker {
 
         void give(Map<String, Object> event, Progress at);
 
+        /** Follows each {@link #give}, with what to run when the subscriber has that notification. */
+        default void whenArrived(Runnable arrived) {
+            arrived.run();
+        }
+
         /** It was given everything that had happened before: what comes now is new. */
         default void caughtUp(Progress at) {
             // Only who shows figures wants to know.
@@ -155,8 +160,8 @@ final class Subscription implements Feed.Taker {
         Notification notification = entry.notification();
         progress.pass(entry);
         if (filter.matches(notification, subscriber) && streams.entitlement().sees(subscriber, notification.change())) {
-            outlet.give(streams.envelope().tree(notification, progress.next()), progress);
-            streams.told().add(notification, subscriber);
+            outlet.give(streams.event(notification, progress.next(), subscriber), progress);
+            outlet.whenArrived(() -> streams.told().add(notification, subscriber));
         }
     }
 }

@@ -32,7 +32,8 @@ record TraceApi(Streams streams) implements Handler<RoutingContext> {
         record(new Reader(caller, Purpose.of(context.request())), found)
                 .onSuccess(v -> context.response()
                         .putHeader("content-type", "application/json")
-                        .end(Json.encodeToBuffer(answer(found))))
+                        .end(Json.encodeToBuffer(
+                                answer(found, caller.organization(), CloudEvent.address(context.request())))))
                 .onFailure(context::fail);
     }
 
@@ -64,7 +65,7 @@ record TraceApi(Streams streams) implements Handler<RoutingContext> {
         return step.change().subject().change().hex();
     }
 
-    private Map<String, Object> answer(List<Notification> found) {
+    private Map<String, Object> answer(List<Notification> found, OrganizationId caller, String address) {
         List<Object> steps = new ArrayList<>();
         for (Notification step : found) {
             List<Object> told = new ArrayList<>();
@@ -72,7 +73,7 @@ record TraceApi(Streams streams) implements Handler<RoutingContext> {
                     .of(step)
                     .forEach((organization, at) ->
                             told.add(Map.of("organization", organization.value(), "at", at.toString())));
-            steps.add(Map.of("event", streams.envelope().tree(step, steps.size() + 1L), "told", told));
+            steps.add(Map.of("event", streams.envelope().tree(step, steps.size() + 1L, caller, address), "told", told));
         }
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("steps", steps);

@@ -46,6 +46,12 @@ parameters:
       Where the stream begins: a cursor that you received, `now`, `recent` (about 5,000 notifications ago), `start` (the
       oldest available), or a time in UTC, such as `2026-05-03T10:14:00Z`.
     schema: {type: string, default: now}
+  SubscriptionId:
+    name: id
+    in: path
+    required: true
+    description: The id of a subscription of your organization.
+    schema: {type: string}
   Purpose:
     name: X-Purpose-Of-Use
     in: header
@@ -77,3 +83,24 @@ responses:
       - `internal` (500): a fault of the service. Its log file has the cause under `traceId`.
     headers: {Retry-After: {$ref: "#/components/headers/Retry-After"}}
     content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+  WebhookProblem:
+    description: |
+      - `malformed` (400): `detail` and `violations` say what is wrong.
+      - `filter-unsatisfiable`, `cursor-invalid` (400), `cursor-expired` (410): as for a stream.
+      - `not-found` (404): your organization has no such subscription.
+      - `limit-reached` (409): `detail` names the limit.
+      - `too-large` (413), `unsupported-media-type` (415): send at most 128 KiB of `application/json`.
+      - `address-refused`, `host-unknown` (422): no webhook can go to this URL.
+      - `idempotency-mismatch` (422): this `Idempotency-Key` was used for a different request.
+      - `webhooks-off` (501): `detail` says what the operator has to do.
+      - `unavailable` (503), `timeout` (504), `internal` (500): send the same request again.
+    content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+  Accepted:
+    description: It is stored, and is carried out in a moment.
+    content:
+      application/json:
+        schema:
+          type: object
+          required: [id]
+          properties:
+            id: {type: string, description: "The `id` of a test event, or the `replayid` of a replay's events."}

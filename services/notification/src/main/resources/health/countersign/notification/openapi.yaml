@@ -20,7 +20,30 @@ info:
 servers: [{url: /, description: This service}]
 tags:
   - {name: Streams, description: Notifications about changes.}
+  - {name: Webhooks, description: "The same notifications, posted to your endpoint. `/asyncapi.json` describes them."}
   - {name: Consortium, description: "Its members, their policies, and the meaning of codes."}
+
+webhooks:
+  delivery:
+    post:
+      operationId: receiveEvent
+      tags: [Webhooks]
+      summary: What your endpoint gets
+      description: Verify the body's bytes as they came, with a library of Standard Webhooks.
+      parameters:
+        - {name: webhook-id, in: header, required: true, description: The event's `id`., schema: {type: string}}
+        - {name: webhook-timestamp, in: header, required: true, description: Of this attempt., schema: {type: string}}
+        - {name: webhook-signature, in: header, required: true, description: "`v1` and `v1a`.", schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/cloudevents+json:
+            schema:
+              oneOf: [$ref: "#/components/schemas/Notification", $ref: "#/components/schemas/Announcement"]
+      responses:
+        "2XX": {description: It is delivered.}
+        "410": {description: The subscription is disabled.}
+        default: {description: "It is tried again, not before `Retry-After`. Redirects are not followed."}
 
 paths:
   /v1/events:
@@ -191,6 +214,195 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
+
+  /v1/subscriptions:
+    post:
+      operationId: createSubscription
+      tags: [Webhooks]
+      summary: Subscribe an endpoint
+      description: |
+        Notifications are posted to the URL from then on, signed as Standard Webhooks has it. Without `secret`, one is
+        made. Keep it: no other answer shows it. The subscription is recorded as a read.
+      security: [{token: ["cards:read", "subscriptions:write"]}]
+      parameters:
+        - name: Idempotency-Key
+          in: header
+          description: With the same key and body, a request gets the subscription that it made, while that exists.
+          schema: {type: string, pattern: '^[!-~]{1,255}$'}
+        - $ref: "#/components/parameters/Purpose"
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/NewSubscription"}}}
+      responses:
+        "201":
+          description: The subscription, with its secret.
+          headers: {Location: {description: Its path., schema: {type: string}}}
+          content: {application/json: {schema: {$ref: "#/components/schemas/CreatedSubscription"}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/WebhookProblem"}
+    get:
+      operationId: listSubscriptions
+      tags: [Webhooks]
+      summary: List your organization's subscriptions
+      description: |
+        Returns all of them, whoever made them.
+      security: [{token: ["cards:read", "subscriptions:write"]}]
+      responses:
+        "200":
+          description: The subscriptions.
+          content: {application/json: {schema: {$ref: "#/components/schemas/SubscriptionList"}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/WebhookProblem"}
+
+  /v1/subscriptions/{id}:
+    parameters: [$ref: "#/components/parameters/SubscriptionId"]
+    get:
+      operationId: readSubscription
+      tags: [Webhooks]
+      summary: Read a subscription
+      description: |
+        Returns whether it is active, and how many deliveries wait.
+      security: [{token: ["cards:read", "subscriptions:write"]}]
+      responses:
+        "200":
+          description: The subscription.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Subscription"}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/WebhookProblem"}
+    delete:
+      operationId: deleteSubscription
+      tags: [Webhooks]
+      summary: Delete a subscription
+      description: |
+        Its pending deliveries and its log are deleted with it.
+      security: [{token: ["cards:read", "subscriptions:write"]}]
+      responses:
+        "204": {description: It is deleted.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/WebhookProblem"}
+
+  /v1/subscriptions/{id}/endpoint:
+    parameters: [$ref: "#/components/parameters/SubscriptionId"]
+    put:
+      operationId: moveSubscription
+      tags: [Webhooks]
+      summary: Change its URLs
+      description: |
+        Pending deliveries go to the new URL. Resume the subscription to have those that failed tried at once.
+      security: [{token: ["cards:read", "subscriptions:write"]}]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/Endpoint"}}}
+      responses:
+        "200":
+          description: The subscription.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Subscription"}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/WebhookProblem"}
+
+  /v1/subscriptions/{id}/secrets:
+    parameters: [$ref: "#/components/parameters/SubscriptionId"]
+    post:
+      operationId: rotateSecret
+      tags: [Webhooks]
+      summary: Replace its secret and key
+      description: |
+        For 24 hours, deliveries are signed with the old ones, too: with the last four at most. Without `secret`, one
+        is made.
+      security: [{token: ["cards:read", "subscriptions:write"]}]
+      requestBody:
+        required: false
+        content: {application/json: {schema: {$ref: "#/components/schemas/NewSecret"}}}
+      responses:
+        "201":
+          description: The new ones.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Keys"}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/WebhookProblem"}
+
+  /v1/subscriptions/{id}/deliveries:
+    parameters: [$ref: "#/components/parameters/SubscriptionId"]
+    get:
+      operationId: listDeliveries
+      tags: [Webhooks]
+      summary: Read its delivery log
+      description: |
+        Returns all pending deliveries and the last 1,000 that have ended, the newest first.
+      security: [{token: ["cards:read", "subscriptions:write"]}]
+      parameters:
+        - name: state
+          in: query
+          description: Return only those that are pending, or only those that are not.
+          schema: {type: string, enum: [all, pending, ended], default: all}
+        - name: before
+          in: query
+          description: Return only those with a smaller `number`. The address in `Link` has it.
+          schema: {type: string, pattern: '^[0-9]{1,18}$'}
+      responses:
+        "200":
+          description: A page of at most 100.
+          headers: {Link: {$ref: "#/components/headers/Link"}}
+          content: {application/json: {schema: {$ref: "#/components/schemas/DeliveryList"}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/WebhookProblem"}
+
+  /v1/subscriptions/{id}/test:
+    parameters: [$ref: "#/components/parameters/SubscriptionId"]
+    post:
+      operationId: sendTestEvent
+      tags: [Webhooks]
+      summary: Send a test event
+      description: |
+        Posts one event `health.countersign.test.v1`, also while the subscription is disabled. It is tried once; the
+        delivery log has the answer.
+      security: [{token: ["cards:read", "subscriptions:write"]}]
+      responses:
+        "202": {$ref: "#/components/responses/Accepted"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/WebhookProblem"}
+
+  /v1/subscriptions/{id}/resume:
+    parameters: [$ref: "#/components/parameters/SubscriptionId"]
+    post:
+      operationId: resumeSubscription
+      tags: [Webhooks]
+      summary: Resume it
+      description: |
+        A disabled subscription goes on where it was. Deliveries that have failed are tried at once, and have all their
+        retries again.
+      security: [{token: ["cards:read", "subscriptions:write"]}]
+      responses:
+        "202": {$ref: "#/components/responses/Accepted"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/WebhookProblem"}
+
+  /v1/subscriptions/{id}/replays:
+    parameters: [$ref: "#/components/parameters/SubscriptionId"]
+    post:
+      operationId: replayNotifications
+      tags: [Webhooks]
+      summary: Send the notifications of a time again
+      description: |
+        They match the filter, and come between the new ones: with their own `id`, a new `sequence`, and `replayid`.
+        Steps of changes that were submitted more than an hour before `from` may be left out.
+      security: [{token: ["cards:read", "subscriptions:write"]}]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/Range"}}}
+      responses:
+        "202": {$ref: "#/components/responses/Accepted"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/WebhookProblem"}
 
   /v1/consortium:
     get:

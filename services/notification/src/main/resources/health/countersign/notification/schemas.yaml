@@ -38,12 +38,13 @@ Notification:
     subject: {$ref: "#/components/schemas/CardId"}
     time: {type: string, format: date-time, description: When the event log received it.}
     datacontenttype: {type: string, const: application/json}
-    dataschema: {type: string, description: The name of the schema of `data`.}
+    dataschema: {type: string, format: uri, description: "The JSON Schema of `data`, which answers without a token."}
     sequence: {type: string, pattern: '^[0-9]+$', description: "Its number in the subscription, from 1, without gaps."}
     partitionkey: {$ref: "#/components/schemas/CardId"}
     proposalid: {$ref: "#/components/schemas/ChangeId"}
     txid: {type: string, description: "With `committed`: the id of the transaction on the ledger."}
     height: {type: integer, description: "With `committed`: the height of the block that has the transaction."}
+    replayid: {type: string, description: "In a webhook: the id of the replay that sends it again."}
     data:
       allOf: [$ref: "#/components/schemas/AboutChange"]
       anyOf:
@@ -140,12 +141,18 @@ Sealed:
 Committed:
   description: "With `committed`: where the change is on the ledger."
   type: object
-  required: [lane, batch, transaction, height]
+  required: [lane, batch, transaction, height, provenance]
   properties:
     lane: {type: integer, description: "The number of the card's lane, one of several chains of transactions."}
     batch: {type: integer, description: The place of the transaction in its lane.}
     transaction: {type: string, description: The id of the transaction.}
     height: {type: integer, description: The height of the block that has the transaction.}
+    provenance:
+      description: |
+        The change's `Provenance` at your organization's FHIR server; its `target` names the entries. If this service
+        does not know that server, it is relative to the server's base. The server may have it a moment later.
+      type: string
+      example: https://records.hospital-a.example/fhir/Provenance/5f0c
 Rejected:
   description: "With `rejected`: why."
   type: object

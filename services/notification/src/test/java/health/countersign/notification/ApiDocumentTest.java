@@ -3,7 +3,11 @@ package health.countersign.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.notification.NotificationSettings.StreamSettings;
+import health.countersign.notification.webhook.WebhookSettings;
+import health.countersign.notification.webhook.Webhooks;
 import health.countersign.platform.http.ApiRoutes;
+import health.countersign.platform.log.KafkaSettings;
+import health.countersign.platform.settings.Secret;
 import health.countersign.platform.settings.Settings;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
@@ -19,6 +23,12 @@ class ApiDocumentTest {
     void theDocumentHasEveryRouteAndNoOther(Vertx vertx) {
         Router router = Router.router(vertx);
         StreamSettings limits = Settings.of(StreamSettings.class, Map.of());
+        Webhooks webhooks = new Webhooks(
+                vertx,
+                null,
+                Settings.of(WebhookSettings.class, Map.of()),
+                new Webhooks.Access(KafkaSettings.at("127.0.0.1:9092"), new Secret(Stage.CURSOR_KEY), null),
+                null);
         new NotificationApi(
                         new StreamApi(vertx, null, null, null, limits),
                         new EventsApi(vertx, null, null, null, limits),
@@ -26,7 +36,8 @@ class ApiDocumentTest {
                         new TicketApi(null),
                         new ConsortiumApi(null, null, null, null),
                         new ReadsApi(null, null, null, null),
-                        new TraceApi(null))
+                        new TraceApi(null),
+                        webhooks.api())
                 .mount(router);
 
         assertThat(ApiRoutes.documented(NotificationApi.document())).isEqualTo(ApiRoutes.mounted(router));

@@ -36,10 +36,13 @@ final class Listener {
 
     /** Connects with these headers and this query; fails with {@link UpgradeRejectedException} if it may not. */
     static Listener connect(Stage stage, String query, Map<String, String> headers) {
-        WebSocketConnectOptions options = new WebSocketConnectOptions()
-                .setHost("127.0.0.1")
-                .setPort(stage.port())
-                .setURI("/v1/stream" + query);
+        return connect(stage, stage.port(), query, headers);
+    }
+
+    /** The same at another replica. */
+    static Listener connect(Stage stage, int port, String query, Map<String, String> headers) {
+        WebSocketConnectOptions options =
+                new WebSocketConnectOptions().setHost("127.0.0.1").setPort(port).setURI("/v1/stream" + query);
         headers.forEach(options::putHeader);
         WebSocketClient client = stage.vertx().createWebSocketClient();
         return Stage.await(client.connect(options).map(Listener::new));

@@ -9,6 +9,7 @@ import health.countersign.embedded.broker.DiskCopy;
 import health.countersign.embedded.broker.EmbeddedBroker;
 import health.countersign.ledger.Draft;
 import health.countersign.notification.NotificationSettings.StreamSettings;
+import health.countersign.notification.webhook.WebhookSettings;
 import health.countersign.platform.Platform;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.LocalIssuer;
@@ -27,15 +28,20 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
@@ -53,7 +59,13 @@ final class Stage implements AutoCloseable {
         Awaitility.setDefaultTimeout(Duration.ofMinutes(2));
     }
 
+    static final String CURSOR_KEY = "0123456789abcdef0123456789abcdef";
+
     private final Path directory;
+    private final WebhookSettings webhooks;
+    private final Map<String, InetAddress> hosts = new ConcurrentHashMap<>();
+    private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
+    private final InstantSource clock = () -> WallClock.system().instant().plus(ahead.get());
     private final Cast cast = new Cast();
     private final Vertx vertx = Vertx.vertx();
     private EmbeddedBroker broker;
@@ -63,10 +75,11 @@ final class Stage implements AutoCloseable {
     private SimpleMeterRegistry metrics;
     private EventLog log;
 
-    private Stage(Path directory) throws IOException {
+    private Stage(Path directory, WebhookSettings webhooks) throws IOException {
+        this.webhooks = webhooks;
         this.directory = directory;
         this.broker = EmbeddedBroker.start(BrokerSettings.in(directory.resolve("broker")));
-        this.issuer = LocalIssuer.at(directory.resolve("issuer"), "http://issuer.local", WallClock.system());
+        this.issuer = LocalIssuer.at(directory.resolve("issuer"), "http://issuer.local", clock);
         issuer.publish(directory.resolve("jwks.json"));
         Files.write(
                 directory.resolve("consortium.json"),
@@ -78,7 +91,12 @@ final class Stage implements AutoCloseable {
 
     /** Starts both; the window holds so many notifications. */
     static Stage start(Path directory, int window, StreamSettings stream) throws IOException {
-        Stage stage = new Stage(directory);
+        return start(directory, window, stream, Settings.of(WebhookSettings.class, Map.of()));
+    }
+
+    /** The same with webhooks. */
+    static Stage start(Path directory, int window, StreamSettings stream, WebhookSettings webhooks) throws IOException {
+        Stage stage = new Stage(directory, webhooks);
         stage.log = EventLog.open(stage.vertx, stage.kafka(), new SimpleMeterRegistry());
         stage.deploy(window, stream, 0);
         return stage;
@@ -93,15 +111,35 @@ final class Stage implements AutoCloseable {
                 kafka(),
                 directory.resolve("consortium.json"),
                 Optional.of(directory.resolve("catalogue.json")),
-                new Secret("0123456789abcdef0123456789abcdef"),
+                new Secret(CURSOR_KEY),
                 window,
                 Map.of(),
-                stream);
+                stream,
+                webhooks);
         metrics = new SimpleMeterRegistry();
-        NotificationVerticle next =
-                new NotificationVerticle(settings, new Platform(WallClock.system(), metrics, new Health(metrics)));
+        NotificationVerticle next = new NotificationVerticle(
+                settings, new Platform(clock, metrics, new Health(metrics)), context -> this::resolve);
         deployment = await(vertx.deployVerticle(next));
         service = next; // it has a port now, for which clients that come back ask at any time
+    }
+
+    /** The service knows no other names than those that a test gives it. */
+    private Future<List<InetAddress>> resolve(String host) {
+        return Future.succeededFuture(Stream.ofNullable(hosts.get(host)).toList());
+    }
+
+    /** From now on this name has the address 127.0.0.{@code last}. */
+    void name(String host, int last) throws IOException {
+        hosts.put(host, InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) last}));
+    }
+
+    /** Sets the clock of service and issuer so far ahead of the machine's. */
+    void setClock(Duration offset) {
+        ahead.set(offset);
+    }
+
+    String brokers() {
+        return broker.bootstrapServers();
     }
 
     private AuthSettings auth() {

@@ -61,6 +61,13 @@ class TraceIT {
     }
 
     @Test
+    void withoutItsSettingAServiceSaysThatWebhooksAreOff() throws Exception {
+        JsonObject problem = new Hooks(stage, Cast.RIVERSIDE).send("GET", Hooks.ALL, null, 501);
+
+        assertThat(problem.getString("detail")).contains("webhooks.organization", "topics create --rights");
+    }
+
+    @Test
     void whoMayNotHearOfAChangeDoesNotTraceItEither() throws Exception {
         Parties parties = Parties.of(List.of(Cast.RIVERSIDE, Cast.LAKESIDE, Cast.MERIDIAN));
         Proposal proposal = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE, parties);

@@ -95,6 +95,7 @@ final class Services {
     NotificationSettings notificationSettings(OrganizationFolder organization) throws IOException {
         Map<String, String> environment = Map.of(
                 "COUNTERSIGN_CURSOR_KEY", RandomSecret.in(files.cursorKey()).reveal(),
+                "COUNTERSIGN_WEBHOOKS_NETWORKS", "127.0.0.0/8,::1", // endpoints, too, are on this machine
                 "COUNTERSIGN_CONSORTIUM", files.consortium().toString());
         return settings(NotificationSettings.class, organization, ProgramKind.NOTIFICATION, environment);
     }

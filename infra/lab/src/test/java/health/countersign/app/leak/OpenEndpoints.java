@@ -42,6 +42,19 @@ public final class OpenEndpoints {
             "filters.js",
             "elements.js");
 
+    /** What a member gets that has no subscription and sends no body. */
+    private static final Map<String, Integer> SUBSCRIPTIONS = Map.of(
+            "GET /v1/subscriptions", 200,
+            "POST /v1/subscriptions", 400,
+            "GET /v1/subscriptions/:id", 404,
+            "DELETE /v1/subscriptions/:id", 404,
+            "PUT /v1/subscriptions/:id/endpoint", 404,
+            "POST /v1/subscriptions/:id/secrets", 404,
+            "GET /v1/subscriptions/:id/deliveries", 404,
+            "POST /v1/subscriptions/:id/test", 404,
+            "POST /v1/subscriptions/:id/resume", 404,
+            "POST /v1/subscriptions/:id/replays", 404);
+
     private final List<Visitor> visitors;
 
     public OpenEndpoints(List<Visitor> visitors) {
@@ -56,6 +69,10 @@ public final class OpenEndpoints {
                 "GET /v1/trace/:anything", visitor -> visitor.isProven() ? reader(visitor, member(visitor, 200)) : 401);
         known.put("POST /v1/tickets", visitor -> visitor.isProven() ? reader(visitor, 201) : 401);
         known.put("GET /v1/reads", visitor -> visitor.isProven() ? reader(visitor, member(visitor, 400)) : 401);
+        SUBSCRIPTIONS.forEach((route, status) ->
+                known.put(route, visitor -> visitor.isProven() ? reader(visitor, member(visitor, status)) : 401));
+        Stream.of("/asyncapi.json", "/schemas/notification-v1.json")
+                .forEach(path -> known.put("GET " + path, visitor -> 200));
         DASHBOARD.forEach(file -> known.put("GET /" + file, visitor -> 200));
         RouteMatrix.OPEN.forEach(path -> known.put("GET " + path, visitor -> 200));
         Set<String> routes = new HashSet<>(known.keySet());

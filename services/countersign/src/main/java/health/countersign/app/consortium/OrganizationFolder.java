@@ -154,6 +154,7 @@ public final class OrganizationFolder {
         RandomSecret.in(cursorKey);
         tree.put("catalogue", catalogue.getFileName().toString());
         tree.put("cursor-key-file", cursorKey.getFileName().toString());
+        tree.put("webhooks", Map.of("organization", id().value()));
         Map<String, Object> services = new LinkedHashMap<>();
         for (int n = 0; n < document.organizations().size(); n++) {
             OrganizationId each = document.organizations().get(n).id();

@@ -6,11 +6,12 @@ import static health.countersign.member.http.Scopes.READ;
 import static health.countersign.member.http.Scopes.READS;
 import static health.countersign.member.http.Scopes.WRITE;
 
+import health.countersign.notification.webhook.SubscriptionsApi;
 import java.util.Set;
 
 /** What tokens of this machine may be good for. */
 public final class Scopes {
-    public static final Set<String> ALL = Set.of(READ, WRITE, CITE, READS, ERASE);
+    public static final Set<String> ALL = Set.of(READ, WRITE, CITE, READS, ERASE, SubscriptionsApi.SCOPE);
 
     private Scopes() {}
 }

@@ -1,0 +1,33 @@
+package health.countersign.partners;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.platform.Program;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The official libraries of CloudEvents, Standard Webhooks and AsyncAPI judge what a real change makes us send. */
+@Tag("campaign")
+@ExtendWith(Partners.class)
+class EventClientsIT {
+    private static final String ORGANIZATION = "clinic";
+
+    @Test
+    void librariesFromNpmAcceptEventsAndTheirDocuments(Organizations organizations) {
+        ClientKit kit = ClientKit.javascript("events");
+        Program notification = organizations.startNotification();
+        try {
+            ClientKit.Ended ended = kit.run(
+                    "events.js",
+                    organizations.notificationUrl(),
+                    organizations.watching(ORGANIZATION),
+                    organizations.url(ORGANIZATION),
+                    organizations.token(ORGANIZATION));
+
+            assertThat(ended.exit()).as(ended.printed()).isZero();
+        } finally {
+            notification.stop().await();
+        }
+    }
+}

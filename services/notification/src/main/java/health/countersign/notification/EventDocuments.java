@@ -1,0 +1,82 @@
+package health.countersign.notification;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import health.countersign.platform.http.Answer;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.web.Router;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The JSON Schemas that events name, and the AsyncAPI document. Both take their schemas from the OpenAPI document. */
+final class EventDocuments {
+    static final String SCHEMAS = "/schemas/notification-v1.json";
+
+    private static final String COMPONENTS = "#/components/schemas/";
+    private static final String DEFINITIONS = "#/$defs/";
+
+    /** The events that are about a webhook's subscription. */
+    private static final List<String> ANNOUNCEMENTS = List.of("gap", "test", "disabled");
+
+    private EventDocuments() {}
+
+    /** Both are open to everybody, also to pages of other origins. */
+    static void mount(Router router) {
+        Map.of(SCHEMAS, schemas(), "/asyncapi.json", asyncApi())
+                .forEach((path, document) -> router.get(path)
+                        .handler(Answer.json(200, Buffer.buffer(document.toPrettyString()))
+                                .with("access-control-allow-origin", "*")::send));
+    }
+
+    /** The schema of each type's {@code data}, under an anchor with the type's short name. */
+    static ObjectNode schemas() {
+        ObjectNode document = JsonNodeFactory.instance.objectNode();
+        document.put("$schema", "https://json-schema.org/draft/2020-12/schema");
+        document.put("title", "The data of Countersign's events");
+        ObjectNode definitions = document.putObject("$defs");
+        for (Step step : Step.values()) {
+            anchor(definitions, step.wire()).withArray("allOf").addObject().put("$ref", COMPONENTS + "AboutChange");
+        }
+        ANNOUNCEMENTS.forEach(name -> anchor(definitions, name));
+        addReferenced(definitions, definitions.deepCopy(), NotificationApi.document());
+        for (JsonNode holder : document.findParents("$ref")) {
+            ((ObjectNode) holder).put("$ref", holder.get("$ref").asText().replace(COMPONENTS, DEFINITIONS));
+        }
+        return document;
+    }
+
+    private static ObjectNode anchor(ObjectNode definitions, String name) {
+        ObjectNode schema = definitions.putObject(name).put("$anchor", name);
+        String component = name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
+        schema.withArray("allOf").addObject().put("$ref", COMPONENTS + component);
+        return schema;
+    }
+
+    static ObjectNode asyncApi() {
+        try (InputStream in = EventDocuments.class.getResourceAsStream("asyncapi.yaml")) {
+            ObjectNode document = (ObjectNode) new YAMLMapper().readTree(in);
+            addReferenced(document.withObject("/components/schemas"), document.deepCopy(), NotificationApi.document());
+            return document;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Copies the schemas of the OpenAPI document that a part refers to, and those that they refer to. */
+    private static void addReferenced(ObjectNode schemas, JsonNode part, JsonNode openApi) {
+        for (String reference : part.findValuesAsText("$ref")) {
+            String name = reference.substring(reference.lastIndexOf('/') + 1);
+            if (reference.startsWith(COMPONENTS) && !schemas.has(name)) {
+                JsonNode schema = openApi.requiredAt(reference.substring(1));
+                schemas.set(name, schema);
+                addReferenced(schemas, schema, openApi);
+            }
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package health.countersign.notification.webhook;
+
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What became of one try to deliver.
+ *
+ * @param status of the answer, if there was one
+ * @param error else why not, as a code
+ * @param retryAfter how long the endpoint asked us to wait
+ */
+record Attempt(Instant at, Optional<Integer> status, Optional<String> error, Duration retryAfter) {
+    static Attempt answered(Instant at, int status, Duration retryAfter) {
+        return new Attempt(at, Optional.of(status), Optional.empty(), retryAfter);
+    }
+
+    static Attempt failed(Instant at, String error) {
+        return new Attempt(at, Optional.empty(), Optional.of(error), Duration.ZERO);
+    }
+
+    boolean succeeded() {
+        return status.filter(code -> code / 100 == 2).isPresent();
+    }
+
+    boolean isGone() {
+        return status.equals(Optional.of(410));
+    }
+
+    JsonObject json() {
+        JsonObject json = new JsonObject().put("at", at.toString());
+        status.ifPresent(code -> json.put("status", code));
+        error.ifPresent(code -> json.put("error", code));
+        return json;
+    }
+}

@@ -1,0 +1,122 @@
+package health.countersign.notification.webhook;
+
+import health.countersign.domain.Section;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One event on its way to an endpoint, and later a row of the delivery log.
+ *
+ * @param number within its subscription, in the order in which they were made
+ * @param event the CloudEvent as it is sent; only its id, type, subject and sequence are kept when it has ended
+ * @param section which the organization could read when the event was made, and must still when it is sent
+ * @param failures since it was made, or since the subscription was resumed
+ * @param due not to be tried before
+ * @param attempts the latest, the oldest first
+ */
+record Delivery(
+        long number,
+        Kind kind,
+        JsonObject event,
+        Optional<Section> section,
+        State state,
+        int failures,
+        Instant due,
+        List<JsonObject> attempts) {
+    private static final int MOST_ATTEMPTS = 10;
+
+    enum Kind {
+        /** A notification or a gap: tried until it arrives, while the subscription is not disabled. */
+        EVENT,
+        /** Tried once. */
+        TEST,
+        /** Says that the subscription was disabled, at another URL. */
+        NOTICE
+    }
+
+    enum State {
+        PENDING,
+        DELIVERED,
+        FAILED,
+        /** The organization may no longer hear of it. */
+        WITHHELD
+    }
+
+    static Delivery of(long number, Kind kind, Map<String, Object> event, Optional<Section> section) {
+        return new Delivery(number, kind, new JsonObject(event), section, State.PENDING, 0, Instant.EPOCH, List.of());
+    }
+
+    static Delivery of(JsonObject json) {
+        return new Delivery(
+                json.getLong("number"),
+                Kind.valueOf(json.getString("kind")),
+                json.getJsonObject("event"),
+                Optional.ofNullable(json.getString("section")).map(Section::of),
+                State.valueOf(json.getString("state")),
+                json.getInteger("failures"),
+                Instant.parse(json.getString("due")),
+                json.getJsonArray("attempts").stream()
+                        .map(JsonObject.class::cast)
+                        .toList());
+    }
+
+    JsonObject json() {
+        return new JsonObject()
+                .put("number", number)
+                .put("kind", kind.name())
+                .put("event", event)
+                .put("section", section.map(Section::wire).orElse(null))
+                .put("state", state.name())
+                .put("failures", failures)
+                .put("due", due.toString())
+                .put("attempts", new JsonArray(attempts));
+    }
+
+    /** As the delivery log shows it. */
+    JsonObject row() {
+        JsonObject row = new JsonObject()
+                .put("number", number)
+                .put("event", summary())
+                .put("state", state.name().toLowerCase(Locale.ROOT))
+                .put("attempts", new JsonArray(attempts));
+        return state == State.PENDING && failures > 0 ? row.put("nextAttempt", due.toString()) : row;
+    }
+
+    private JsonObject summary() {
+        JsonObject summary = new JsonObject();
+        Stream.of("id", "type", "subject", "sequence")
+                .filter(event::containsKey)
+                .forEach(name -> summary.put(name, event.getString(name)));
+        return summary;
+    }
+
+    String id() {
+        return event.getString("id");
+    }
+
+    /** Deliveries of the same queue go one after the other: those of a card. */
+    String queue() {
+        return event.getString("subject", id());
+    }
+
+    Delivery tried(Attempt attempt) {
+        List<JsonObject> latest = Stream.concat(attempts.stream(), Stream.of(attempt.json()))
+                .skip(Math.max(0, attempts.size() + 1 - MOST_ATTEMPTS))
+                .toList();
+        return new Delivery(number, kind, event, section, state, failures, due, latest);
+    }
+
+    Delivery again(int failed, Instant at) {
+        return new Delivery(number, kind, event, section, state, failed, at, attempts);
+    }
+
+    Delivery ended(State how) {
+        return new Delivery(number, kind, summary(), Optional.empty(), how, failures, due, attempts);
+    }
+}

@@ -1,0 +1,129 @@
+package health.countersign.notification.webhook;
+
+import health.countersign.platform.table.SharedTable;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The leader's work: a sender for each subscription, and one transaction at a time for all that they have changed. It
+ * ends with its table.
+ */
+final class Dispatcher {
+    private static final long DUE_MILLIS = 200;
+    private static final long LOOK_MILLIS = 30_000;
+    private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
+
+    private final Shared shared;
+    private final SharedTable table;
+    private final byte[] secret;
+    private final Map<String, Sender> senders = new HashMap<>();
+    private final Set<String> leftOver = new HashSet<>();
+    private final List<Long> timers;
+    private boolean saving;
+    private boolean wanted;
+    private boolean closed;
+    private volatile int pending;
+    private volatile long disabled;
+
+    Dispatcher(Shared shared, SharedTable table, byte[] secret) {
+        this.shared = shared;
+        this.table = table;
+        this.secret = secret;
+        this.timers = List.of(
+                shared.vertx().setPeriodic(DUE_MILLIS, tick -> send()),
+                shared.vertx().setPeriodic(LOOK_MILLIS, tick -> senders.values().forEach(Sender::look)));
+    }
+
+    void start() {
+        table.listen(keys ->
+                keys.stream().filter(this::isNews).map(Rows::prefix).distinct().forEach(this::review));
+        Rows.prefixes(table, "").forEach(this::review);
+    }
+
+    /** What a sender has written is none, unless its subscription was deleted meanwhile. */
+    private boolean isNews(String key) {
+        String prefix = Rows.prefix(key);
+        String part = key.substring(prefix.length());
+        boolean ofSender = Stream.of(Rows.CHECKPOINT, Rows.PENDING, Rows.ENDED).anyMatch(part::startsWith);
+        return !closed && !prefix.isEmpty() && !(ofSender && senders.containsKey(prefix));
+    }
+
+    private void review(String prefix) {
+        Rows rows = new Rows(table, secret, prefix);
+        if (rows.read(Rows.DEFINITION).isPresent()) {
+            senders.computeIfAbsent(prefix, first -> new Sender(shared, rows, this::saveSoon))
+                    .review();
+            return;
+        }
+        Optional.ofNullable(senders.remove(prefix)).ifPresent(Sender::close);
+        if (rows.exists()) {
+            LOG.atWarn()
+                    .addKeyValue("subscription", rows.id())
+                    .log("cannot decrypt a subscription, so it is not delivered: was 'cursor-key' changed?");
+        } else {
+            rows.parts("").forEach(part -> leftOver.add(rows.key(part)));
+            saveSoon();
+        }
+    }
+
+    private void send() {
+        senders.values().forEach(Sender::send);
+        pending = senders.values().stream().mapToInt(Sender::pending).sum();
+        disabled = senders.values().stream().filter(Sender::isDisabled).count();
+    }
+
+    private void saveSoon() {
+        wanted = true;
+        if (!saving) {
+            saving = true;
+            shared.vertx().runOnContext(v -> save());
+        }
+    }
+
+    /** A failure ends the table, and this with it: whoever leads next goes on from what was committed. */
+    private void save() {
+        if (closed) {
+            return;
+        }
+        wanted = false;
+        Map<String, Optional<byte[]>> transaction = new LinkedHashMap<>();
+        leftOver.forEach(key -> transaction.put(key, Optional.empty()));
+        leftOver.clear();
+        List<Runnable> then = senders.values().stream()
+                .map(sender -> sender.saveInto(transaction))
+                .toList();
+        (transaction.isEmpty() ? Future.<Void>succeededFuture() : table.commit(transaction)).onSuccess(v -> {
+            then.forEach(Runnable::run);
+            saving = false;
+            if (wanted) {
+                saveSoon();
+            }
+        });
+    }
+
+    /** For any thread. */
+    int pending() {
+        return pending;
+    }
+
+    /** For any thread. */
+    long disabled() {
+        return disabled;
+    }
+
+    void close() {
+        closed = true;
+        timers.forEach(shared.vertx()::cancelTimer);
+        senders.values().forEach(Sender::close);
+        senders.clear();
+    }
+}

@@ -1,0 +1,43 @@
+package health.countersign.notification.webhook;
+
+import health.countersign.domain.Fields;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.util.Optional;
+
+/**
+ * Where the deliveries of a subscription go.
+ *
+ * @param noticeUrl where to say that the subscription was disabled
+ */
+record Endpoint(URI url, Optional<URI> noticeUrl) {
+    private static final int LONGEST = 2_000;
+
+    /** Reads {@code url} and {@code noticeUrl}; throws {@link MalformedException}. */
+    static Endpoint of(Fields fields) {
+        return new Endpoint(
+                url(fields, "url"), fields.has("noticeUrl") ? Optional.of(url(fields, "noticeUrl")) : Optional.empty());
+    }
+
+    private static URI url(Fields fields, String name) {
+        URI url =
+                URI.create(fields.value(name, text -> URI.create(text.strip())).toASCIIString());
+        boolean web = "https".equalsIgnoreCase(url.getScheme()) || "http".equalsIgnoreCase(url.getScheme());
+        if (!web || url.getHost() == null || url.getPort() == 0 || url.getPort() > 65_535) {
+            throw fields.malformed(name, "must be an http or https URL with a host of letters, digits, '-' and '.'");
+        }
+        if (url.getRawUserInfo() != null || url.getRawFragment() != null) {
+            throw fields.malformed(name, "must have no user, password or fragment");
+        }
+        if (url.toString().length() > LONGEST) {
+            throw fields.malformed(name, "must have at most " + LONGEST + " characters");
+        }
+        return url;
+    }
+
+    JsonObject json() {
+        JsonObject json = new JsonObject().put("url", url.toString());
+        noticeUrl.ifPresent(notice -> json.put("noticeUrl", notice.toString()));
+        return json;
+    }
+}

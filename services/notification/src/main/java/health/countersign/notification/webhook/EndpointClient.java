@@ -1,0 +1,163 @@
+package health.countersign.notification.webhook;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.SocketAddress;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+
+/**
+ * Posts for one subscription, on connections of its own: only to an address that was checked, without redirects, and
+ * within one time limit for everything from the name to the end of the answer.
+ */
+final class EndpointClient {
+    /** Deliveries of one subscription that are under way at a time. */
+    static final int CONNECTIONS = 16;
+
+    /** Less than the five seconds after which common servers close an idle connection. */
+    private static final int KEEP_ALIVE_SECONDS = 3;
+
+    private static final int MOST_ANSWER_BYTES = 64 * 1024;
+    private static final Duration LONGEST_WAIT = Duration.ofHours(24);
+
+    private final Vertx vertx;
+    private final Guard guard;
+    private final Duration timeout;
+    private final HttpClient client;
+
+    EndpointClient(Vertx vertx, Guard guard, WebhookSettings settings) {
+        this.vertx = vertx;
+        this.guard = guard;
+        this.timeout = settings.timeout();
+        // A third, so that the host's next address has its turn.
+        HttpClientOptions options = new HttpClientOptions()
+                .setConnectTimeout((int) timeout.dividedBy(3).toMillis())
+                .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
+                .setForceSni(true);
+        settings.trust().ifPresent(file -> options.setTrustOptions(new PemTrustOptions().addCertPath(file.toString())));
+        this.client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));
+    }
+
+    /** Never fails. */
+    Future<Attempt> post(URI url, Map<String, String> headers, byte[] body, Instant now) {
+        Exchange exchange = new Exchange(now);
+        long timer = vertx.setTimer(timeout.toMillis(), fired -> exchange.abort("timeout"));
+        guard.addresses(url)
+                .compose(addresses -> connect(url, addresses, exchange))
+                .compose(request -> exchange.send(request, headers, body))
+                .onFailure(failure -> exchange.abort(code(failure)));
+        return exchange.ended.future().onComplete(ended -> vertx.cancelTimer(timer));
+    }
+
+    /** The name goes into the Host header and the check of the certificate, and is not resolved again. */
+    private Future<HttpClientRequest> connect(URI url, List<InetAddress> addresses, Exchange exchange) {
+        if (addresses.isEmpty() || exchange.isOver()) {
+            return Future.failedFuture("no connection");
+        }
+        boolean tls = Guard.isTls(url);
+        int usual = tls ? 443 : 80;
+        int port = url.getPort() < 0 ? usual : url.getPort();
+        String path = url.getRawPath().isEmpty() ? "/" : url.getRawPath();
+        RequestOptions options = new RequestOptions()
+                .setMethod(HttpMethod.POST)
+                .setServer(SocketAddress.inetSocketAddress(new InetSocketAddress(addresses.get(0), port)))
+                .setHost(url.getHost())
+                .setPort(port)
+                .setSsl(tls)
+                .setURI(url.getRawQuery() == null ? path : path + "?" + url.getRawQuery())
+                .setFollowRedirects(false);
+        List<InetAddress> others = addresses.subList(1, addresses.size());
+        return client.request(options)
+                .recover(failure -> others.isEmpty() ? Future.failedFuture(failure) : connect(url, others, exchange));
+    }
+
+    private static String code(Throwable failure) {
+        if (failure instanceof Guard.RefusedException refused) {
+            return refused.code();
+        }
+        return failure instanceof SSLException ? "tls" : "connection";
+    }
+
+    /** What {@code Retry-After} asks for, in seconds or as a date; a day at most, and nothing if it is neither. */
+    static Duration retryAfter(String header, Instant now) {
+        String text = header == null ? "" : header.strip();
+        try {
+            Duration asked = text.matches("\\d{1,18}")
+                    ? Duration.ofSeconds(Long.parseLong(text))
+                    : Duration.between(now, DateTimeFormatter.RFC_1123_DATE_TIME.parse(text, Instant::from));
+            return asked.isNegative() ? Duration.ZERO : Collections.min(List.of(asked, LONGEST_WAIT));
+        } catch (DateTimeParseException neither) {
+            return Duration.ZERO;
+        }
+    }
+
+    void close() {
+        client.close();
+    }
+
+    /** One request. The status decides; the body is read only so that the connection can be used again. */
+    private static final class Exchange {
+        private final Instant at;
+        private final Promise<Attempt> ended = Promise.promise();
+        private Optional<HttpClientRequest> request = Optional.empty();
+        private Optional<Attempt> answered = Optional.empty();
+        private long read;
+
+        Exchange(Instant at) {
+            this.at = at;
+        }
+
+        boolean isOver() {
+            return ended.future().isComplete();
+        }
+
+        Future<?> send(HttpClientRequest open, Map<String, String> headers, byte[] body) {
+            if (isOver()) {
+                return open.connection().close();
+            }
+            request = Optional.of(open);
+            headers.forEach(open::putHeader);
+            return open.send(Buffer.buffer(body)).compose(this::read);
+        }
+
+        private Future<Void> read(HttpClientResponse response) {
+            Duration wait = retryAfter(response.getHeader("retry-after"), at);
+            Attempt attempt = Attempt.answered(at, response.statusCode(), wait);
+            answered = Optional.of(attempt);
+            response.exceptionHandler(failure -> abort(code(failure)));
+            response.handler(part -> {
+                read += part.length();
+                if (read > MOST_ANSWER_BYTES) {
+                    abort("connection");
+                }
+            });
+            return response.end().onSuccess(v -> ended.tryComplete(attempt));
+        }
+
+        void abort(String error) {
+            if (ended.tryComplete(answered.orElseGet(() -> Attempt.failed(at, error)))) {
+                request.ifPresent(open -> open.connection().close());
+            }
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package health.countersign.notification.webhook;
+
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+
+/**
+ * The pending deliveries of one subscription, in a queue for each card. Nothing is given out before it is saved, and
+ * neither is what follows it before its end is: so another leader repeats at most the last delivery of each card.
+ */
+final class Outbox {
+    /** How many ended deliveries the log keeps. */
+    private static final int LOGGED = 1_000;
+
+    private static final Comparator<Delivery> ORDER =
+            Comparator.comparing(Delivery::due).thenComparingLong(Delivery::number);
+
+    /** What goes into one transaction, by part, and what may happen after it. */
+    record Unsaved(Map<String, Optional<JsonObject>> rows, List<Runnable> then) {
+        Unsaved() {
+            this(new LinkedHashMap<>(), new ArrayList<>());
+        }
+    }
+
+    /** Each has the deliveries that wait behind one that is due or under way. */
+    private final Map<String, Deque<Delivery>> queues = new HashMap<>();
+
+    private final Queue<Delivery> events = new PriorityQueue<>(ORDER);
+    private final Queue<Delivery> others = new PriorityQueue<>(ORDER);
+    private final Deque<String> logged;
+    private Unsaved unsaved = new Unsaved();
+    private int size;
+
+    Outbox(Rows rows) {
+        logged = new ArrayDeque<>(rows.parts(Rows.ENDED));
+        for (String part : rows.parts(Rows.PENDING)) {
+            rows.read(part).map(Delivery::of).ifPresent(delivery -> {
+                size++;
+                enqueue(delivery);
+            });
+        }
+    }
+
+    int size() {
+        return size;
+    }
+
+    int unsaved() {
+        return unsaved.rows().size();
+    }
+
+    Unsaved takeUnsaved() {
+        Unsaved taken = unsaved;
+        unsaved = new Unsaved();
+        return taken;
+    }
+
+    void add(Delivery delivery) {
+        size++;
+        save(Rows.PENDING, delivery, () -> enqueue(delivery));
+    }
+
+    /** One that is due, and whose card has none before it. It is under way until {@link #retry} or {@link #end}. */
+    Optional<Delivery> next(Instant now, boolean withEvents) {
+        return due(others, now).or(() -> withEvents ? due(events, now) : Optional.empty());
+    }
+
+    private static Optional<Delivery> due(Queue<Delivery> first, Instant now) {
+        return first.isEmpty() || first.peek().due().isAfter(now) ? Optional.empty() : Optional.of(first.remove());
+    }
+
+    void retry(Delivery delivery) {
+        save(Rows.PENDING, delivery, () -> offer(delivery));
+    }
+
+    void end(Delivery delivery) {
+        size--;
+        save(Rows.ENDED, delivery, () -> advance(delivery.queue()));
+        unsaved.rows().put(Rows.part(Rows.PENDING, delivery.number()), Optional.empty());
+        logged.add(Rows.part(Rows.ENDED, delivery.number()));
+        if (logged.size() > LOGGED) {
+            unsaved.rows().put(logged.remove(), Optional.empty());
+        }
+    }
+
+    /** Events that have failed are due at once, and have all their retries again. */
+    void startOver() {
+        forgetFailures();
+        unsaved.then().add(this::forgetFailures); // of those that are being saved
+    }
+
+    private void forgetFailures() {
+        List<Delivery> failed =
+                events.stream().filter(event -> event.failures() > 0).toList();
+        events.removeIf(event -> event.failures() > 0);
+        failed.forEach(event -> retry(event.again(0, Instant.EPOCH)));
+    }
+
+    private void save(String kind, Delivery delivery, Runnable then) {
+        unsaved.rows().put(Rows.part(kind, delivery.number()), Optional.of(delivery.json()));
+        unsaved.then().add(then);
+    }
+
+    private void enqueue(Delivery delivery) {
+        Deque<Delivery> behind = queues.get(delivery.queue());
+        if (behind == null) {
+            queues.put(delivery.queue(), new ArrayDeque<>());
+            offer(delivery);
+        } else {
+            behind.add(delivery);
+        }
+    }
+
+    private void advance(String queue) {
+        Delivery next = queues.get(queue).poll();
+        if (next == null) {
+            queues.remove(queue);
+        } else {
+            offer(next);
+        }
+    }
+
+    private void offer(Delivery delivery) {
+        (delivery.kind() == Delivery.Kind.EVENT ? events : others).add(delivery);
+    }
+}

@@ -1,0 +1,202 @@
+package health.countersign.notification.webhook;
+
+import health.countersign.domain.Fields;
+import health.countersign.domain.OrganizationId;
+import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Problems;
+import health.countersign.platform.http.RequestViolation;
+import health.countersign.platform.table.SharedTable;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/** What callers do with the subscriptions of their organization, at any replica. Each sees what was done before. */
+final class Subscriptions {
+    private static final int MOST_ORDERS = 10;
+    private static final int MOST_DESCRIPTION = 200;
+
+    /** A replay begins to read so long before its range: a step is told only of a change whose beginning is known. */
+    private static final Duration LEAD = Duration.ofHours(1);
+
+    private final Shared shared;
+    private final Supplier<Future<SharedTable>> table;
+    private final byte[] secret;
+    private Future<?> creating = Future.succeededFuture();
+
+    /** @param table fails with the problem why there is none */
+    Subscriptions(Shared shared, Supplier<Future<SharedTable>> table, byte[] secret) {
+        this.shared = shared;
+        this.table = table;
+        this.secret = secret;
+    }
+
+    private Future<SharedTable> fresh() {
+        return table.get().compose(open -> open.refresh().map(open));
+    }
+
+    Future<List<Rows>> all(OrganizationId organization) {
+        return fresh().map(open -> all(open, organization));
+    }
+
+    private List<Rows> all(SharedTable open, OrganizationId organization) {
+        return Rows.prefixes(open, organization.value() + "/").stream()
+                .map(prefix -> new Rows(open, secret, prefix))
+                .filter(rows -> rows.read(Rows.DEFINITION).isPresent())
+                .toList();
+    }
+
+    Future<Rows> find(OrganizationId organization, String id) {
+        return all(organization)
+                .map(all -> all.stream()
+                        .filter(rows -> rows.id().equals(id))
+                        .findAny()
+                        .orElseThrow(() -> Problems.notFound().exception()));
+    }
+
+    /** @param request the {@code key} and the {@code digest} of a request that the caller may repeat */
+    Future<Rows> create(Subscriber subscriber, Fields fields, Optional<JsonObject> request) {
+        Endpoint endpoint = Endpoint.of(fields);
+        JsonObject definition = new JsonObject()
+                .put("created", shared.clock().instant().toString())
+                .put("description", description(fields))
+                .put("subscriber", subscriber.json())
+                .put("request", request.orElse(null))
+                .put(Rows.ENDPOINT, endpoint.json())
+                .put(Rows.SECRETS, Secrets.first(secret(fields)).json());
+        String cursor = fields.has("cursor") ? fields.string("cursor") : "now";
+        fields.end();
+        return table.get()
+                .compose(open -> check(endpoint))
+                .compose(v -> shared.notifications().start(subscriber, cursor))
+                .map(start -> new Checkpoint(start.cursor(), start.sequence(), 0, Optional.empty(), List.of()))
+                .compose(first -> inTurn(subscriber.organization(), definition.put(Rows.CHECKPOINT, first.json())));
+    }
+
+    private static String description(Fields fields) {
+        String description = fields.has("description") ? fields.string("description") : "";
+        if (description.length() > MOST_DESCRIPTION) {
+            throw fields.malformed("description", "must have at most " + MOST_DESCRIPTION + " characters");
+        }
+        return description;
+    }
+
+    private static Optional<String> secret(Fields fields) {
+        return fields.has("secret") ? Optional.of(Secrets.check(fields.string("secret"))) : Optional.empty();
+    }
+
+    /** One after the other, so that each counts those before it. */
+    private Future<Rows> inTurn(OrganizationId organization, JsonObject definition) {
+        Future<Rows> created = creating.transform(before -> fresh()).compose(open -> {
+            List<Rows> all = all(open, organization);
+            Optional<Rows> first =
+                    all.stream().filter(rows -> isRepeated(rows, definition)).findAny();
+            if (first.isPresent()) {
+                return Future.succeededFuture(first.get());
+            }
+            if (all.size() >= shared.settings().subscriptions()) {
+                throw limit("An organization may have %d subscriptions here ('webhooks.subscriptions'). Delete one."
+                        .formatted(shared.settings().subscriptions()));
+            }
+            Rows rows = new Rows(open, secret, organization.value() + "/" + UUID.randomUUID() + "/");
+            return rows.write(Rows.DEFINITION, definition).map(rows);
+        });
+        creating = created;
+        return created;
+    }
+
+    private static boolean isRepeated(Rows rows, JsonObject definition) {
+        JsonObject first = rows.read(Rows.DEFINITION).orElseThrow().getJsonObject("request");
+        JsonObject again = definition.getJsonObject("request");
+        if (first == null || again == null || !first.getString("key").equals(again.getString("key"))) {
+            return false;
+        }
+        if (!first.equals(again)) {
+            String detail = "This Idempotency-Key was used for a different request. Use a new one.";
+            throw Problem.of(422, "idempotency-mismatch", "Idempotency key reused", detail)
+                    .exception();
+        }
+        return true;
+    }
+
+    private Future<Void> check(Endpoint endpoint) {
+        return check(endpoint.url(), "/url")
+                .compose(v -> endpoint.noticeUrl()
+                        .map(url -> check(url, "/noticeUrl"))
+                        .orElseGet(Future::succeededFuture));
+    }
+
+    private Future<Void> check(URI url, String pointer) {
+        return shared.guard().addresses(url).<Void>mapEmpty().recover(failure -> {
+            if (!(failure instanceof Guard.RefusedException refused)) {
+                return Future.failedFuture(failure);
+            }
+            return Future.failedFuture(Problem.of(422, refused.code(), "Endpoint not allowed", refused.getMessage())
+                    .with(List.of(new RequestViolation(pointer, "address")))
+                    .exception());
+        });
+    }
+
+    Future<Void> move(Rows rows, Fields fields) {
+        Endpoint endpoint = Endpoint.of(fields);
+        fields.end();
+        return check(endpoint).compose(v -> rows.write(Rows.ENDPOINT, endpoint.json()));
+    }
+
+    /** Gives the new secrets. */
+    Future<Secrets> rotate(Rows rows, Fields fields) {
+        Secrets next = rows.secrets().rotated(secret(fields), shared.clock().instant());
+        fields.end();
+        return rows.write(Rows.SECRETS, next.json()).map(next);
+    }
+
+    /** Gives the replay's id. */
+    Future<String> replay(Rows rows, Fields fields) {
+        Instant now = shared.clock().instant();
+        Instant from = time(fields, "from");
+        Instant until = fields.has("until") ? time(fields, "until") : now;
+        fields.end();
+        if (!from.isBefore(until) || from.isAfter(now)) {
+            throw fields.malformed("from", "must be in the past, and before 'until'");
+        }
+        Instant oldest = now.minus(shared.retention());
+        if (from.isBefore(oldest)) {
+            String detail = "The event log keeps notifications from " + oldest + " on.";
+            throw Problem.of(410, "cursor-expired", "Cursor expired", detail).exception();
+        }
+        return shared.notifications()
+                .cursorAt(rows.subscriber().organization(), from.minus(LEAD))
+                .compose(cursor -> order(rows, Order.REPLAY, new Replay("", from, until, cursor).json()));
+    }
+
+    private static Instant time(Fields fields, String name) {
+        try {
+            return OffsetDateTime.parse(fields.string(name)).toInstant();
+        } catch (DateTimeParseException other) {
+            throw fields.malformed(name, "must be a time with its zone, such as 2026-05-03T10:14:00Z");
+        }
+    }
+
+    /** Gives the order's id. */
+    Future<String> order(Rows rows, Order order, JsonObject details) {
+        int replays = order == Order.REPLAY ? rows.checkpoint().replays().size() : 0;
+        if (rows.parts(Rows.ORDERS).size() + replays >= MOST_ORDERS) {
+            throw limit(MOST_ORDERS + " requests for this subscription are waiting. Try again when they are done.");
+        }
+        String id = UUID.randomUUID().toString();
+        return rows.write(Rows.ORDERS + id, details.put("order", order.name()).put("id", id))
+                .map(id);
+    }
+
+    private static ProblemException limit(String detail) {
+        return Problem.of(409, "limit-reached", "Limit reached", detail).exception();
+    }
+}

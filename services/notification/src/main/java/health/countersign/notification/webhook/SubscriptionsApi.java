@@ -1,0 +1,248 @@
+package health.countersign.notification.webhook;
+
+import health.countersign.domain.Digest;
+import health.countersign.domain.Fields;
+import health.countersign.domain.MalformedException;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.Answer;
+import health.countersign.platform.http.Bearer;
+import health.countersign.platform.http.JsonBody;
+import health.countersign.platform.http.Problems;
+import health.countersign.platform.http.Purpose;
+import health.countersign.platform.http.RequestViolation;
+import health.countersign.platform.table.TableUnavailableException;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** {@code /v1/subscriptions}: the webhooks of the caller's organization. */
+public final class SubscriptionsApi {
+    /** What a token needs beside {@code cards:read}. */
+    public static final String SCOPE = "subscriptions:write";
+
+    private static final String ALL = "/v1/subscriptions";
+    private static final String ONE = ALL + "/:id";
+    private static final int PAGE = 100;
+    private static final int MOST_BODY_BYTES = 128 * 1024;
+    private static final Logger LOG = LoggerFactory.getLogger(SubscriptionsApi.class);
+
+    private final Notifications notifications;
+    private final Subscriptions subscriptions;
+
+    SubscriptionsApi(Notifications notifications, Subscriptions subscriptions) {
+        this.notifications = notifications;
+        this.subscriptions = subscriptions;
+    }
+
+    private interface Action {
+        Future<Answer> on(RoutingContext context, Rows rows);
+    }
+
+    /** Adds the routes, each behind a handler that lets only requests with a valid token pass. */
+    public void mount(Router router, Handler<RoutingContext> bearer) {
+        router.post(ALL).handler(bearer).handler(context -> answer(context, caller -> create(context, caller)));
+        router.get(ALL).handler(bearer).handler(context -> answer(context, this::list));
+        router.get(ONE).handler(bearer).handler(one((context, rows) -> Future.succeededFuture(json(200, shown(rows)))));
+        router.delete(ONE).handler(bearer).handler(one(SubscriptionsApi::delete));
+        router.put(ONE + "/endpoint").handler(bearer).handler(one(this::move));
+        router.post(ONE + "/secrets").handler(bearer).handler(one(this::rotate));
+        router.get(ONE + "/deliveries").handler(bearer).handler(one(SubscriptionsApi::deliveries));
+        router.post(ONE + "/test").handler(bearer).handler(one((context, rows) -> order(rows, Order.TEST)));
+        router.post(ONE + "/resume").handler(bearer).handler(one((context, rows) -> order(rows, Order.RESUME)));
+        router.post(ONE + "/replays").handler(bearer).handler(one(this::replay));
+    }
+
+    private Handler<RoutingContext> one(Action action) {
+        return context -> answer(
+                context,
+                caller -> subscriptions
+                        .find(caller.organization(), context.pathParam("id"))
+                        .compose(rows -> action.on(context, rows)));
+    }
+
+    /** A subscription outlives the token that made it, so reading alone is not enough. */
+    private void answer(RoutingContext context, Function<Caller, Future<Answer>> work) {
+        Bearer.caller(context, "cards:read");
+        Caller caller = Bearer.caller(context, SCOPE);
+        if (!notifications.isMember(caller.organization())) {
+            throw Problems.forbidden("The token's organization is not a member of the consortium.")
+                    .exception();
+        }
+        work.apply(caller).onSuccess(answer -> answer.send(context)).onFailure(failure -> context.fail(named(failure)));
+    }
+
+    private static Throwable named(Throwable failure) {
+        if (failure instanceof MalformedException malformed) {
+            return Problems.malformed("The request body is not valid: " + malformed.getMessage() + ".")
+                    .with(List.of(new RequestViolation(malformed.pointer(), "shape")))
+                    .exception();
+        }
+        return failure instanceof TableUnavailableException
+                ? Webhooks.unavailable().exception()
+                : failure;
+    }
+
+    private static Future<Fields> body(RoutingContext context) {
+        int length = JsonBody.bytes(context).length;
+        if (length > MOST_BODY_BYTES) {
+            return Future.failedFuture(
+                    Problems.tooLarge("The request body may have 128 KiB.").exception());
+        }
+        return length == 0 ? Future.succeededFuture(Fields.of(Map.of())) : JsonBody.fields(context);
+    }
+
+    private Future<Answer> create(RoutingContext context, Caller caller) {
+        return body(context)
+                .compose(fields -> subscriptions.create(subscriber(context, caller, fields), fields, request(context)))
+                .map(rows -> {
+                    note(context, rows, "created a webhook subscription");
+                    JsonObject created =
+                            shown(rows).put("secret", rows.secrets().secret());
+                    return json(201, created).with("location", ALL + "/" + rows.id());
+                });
+    }
+
+    private Subscriber subscriber(RoutingContext context, Caller caller, Fields fields) {
+        Object filter = fields.has("filter") ? fields.raw("filter") : Map.of();
+        if (!(filter instanceof Map<?, ?> tree)) {
+            throw fields.malformed("filter", "must be an object");
+        }
+        HttpServerRequest request = context.request();
+        return new Subscriber(
+                caller.organization(), caller.subject(), Purpose.of(request), tree, notifications.address(request));
+    }
+
+    private static Optional<JsonObject> request(RoutingContext context) {
+        Optional<String> key = Optional.ofNullable(context.request().getHeader("idempotency-key"));
+        if (key.filter(text -> !text.matches("[!-~]{1,255}")).isPresent()) {
+            throw Problems.malformed("Idempotency-Key must be 1 to 255 visible ASCII characters.")
+                    .exception();
+        }
+        return key.map(text -> new JsonObject()
+                .put("key", text)
+                .put("digest", Digest.of(JsonBody.bytes(context)).hex()));
+    }
+
+    private Future<Answer> list(Caller caller) {
+        return subscriptions
+                .all(caller.organization())
+                .map(all ->
+                        new JsonArray(all.stream().map(SubscriptionsApi::shown).toList()))
+                .map(all -> json(200, new JsonObject().put("subscriptions", all)));
+    }
+
+    private static Future<Answer> delete(RoutingContext context, Rows rows) {
+        return rows.delete()
+                .onSuccess(v -> note(context, rows, "deleted a webhook subscription"))
+                .map(new Answer(204, Map.of(), Buffer.buffer()));
+    }
+
+    private Future<Answer> move(RoutingContext context, Rows rows) {
+        return body(context)
+                .compose(fields -> subscriptions.move(rows, fields))
+                .onSuccess(v -> note(context, rows, "changed the endpoint of a webhook subscription"))
+                .map(v -> json(200, shown(rows)));
+    }
+
+    private Future<Answer> rotate(RoutingContext context, Rows rows) {
+        return body(context)
+                .compose(fields -> subscriptions.rotate(rows, fields))
+                .map(next ->
+                        json(201, new JsonObject().put("secret", next.secret()).put("publicKey", next.publicKey())));
+    }
+
+    private Future<Answer> order(Rows rows, Order order) {
+        return subscriptions.order(rows, order, new JsonObject()).map(SubscriptionsApi::accepted);
+    }
+
+    private Future<Answer> replay(RoutingContext context, Rows rows) {
+        return body(context)
+                .compose(fields -> subscriptions.replay(rows, fields))
+                .map(SubscriptionsApi::accepted);
+    }
+
+    private static Future<Answer> deliveries(RoutingContext context, Rows rows) {
+        String before = context.request().getParam("before", "9".repeat(18));
+        String state = context.request().getParam("state", "all");
+        if (!before.matches("\\d{1,18}") || !Set.of("all", "pending", "ended").contains(state)) {
+            throw Problems.malformed("'before' is the number of a delivery, 'state' is all, pending or ended.")
+                    .exception();
+        }
+        List<Delivery> page = Stream.of(Rows.PENDING, Rows.ENDED)
+                .filter(kind -> state.equals("all") || kind.startsWith(state))
+                .flatMap(kind -> latest(rows, kind, Long.parseLong(before)))
+                .sorted(Comparator.comparingLong(Delivery::number).reversed())
+                .limit(PAGE)
+                .toList();
+        Answer answer = json(
+                200,
+                new JsonObject()
+                        .put("deliveries", page.stream().map(Delivery::row).toList()));
+        if (page.size() < PAGE) {
+            return Future.succeededFuture(answer);
+        }
+        String next = "%s/%s/deliveries?state=%s&before=%s"
+                .formatted(ALL, rows.id(), state, page.get(PAGE - 1).number());
+        return Future.succeededFuture(answer.with("link", "<" + next + ">; rel=\"next\""));
+    }
+
+    private static Stream<Delivery> latest(Rows rows, String kind, long before) {
+        String end = Rows.part(kind, before);
+        return rows.parts(kind).stream()
+                .filter(part -> part.compareTo(end) < 0)
+                .sorted(Comparator.reverseOrder())
+                .limit(PAGE)
+                .flatMap(part -> rows.read(part).stream())
+                .map(Delivery::of);
+    }
+
+    /** Without its secret. */
+    private static JsonObject shown(Rows rows) {
+        JsonObject definition =
+                rows.read(Rows.DEFINITION).orElseThrow(() -> Problems.notFound().exception());
+        Checkpoint checkpoint = rows.checkpoint();
+        Subscriber subscriber = rows.subscriber();
+        JsonObject shown = new JsonObject()
+                .put("id", rows.id())
+                .mergeIn(rows.endpoint().json())
+                .put("description", definition.getString("description"))
+                .put("filter", subscriber.filter())
+                .put("created", definition.getString("created"))
+                .put("createdBy", subscriber.subject())
+                .put("publicKey", rows.secrets().publicKey())
+                .put("status", checkpoint.disabled().isPresent() ? "disabled" : "active")
+                .put("pending", rows.parts(Rows.PENDING).size())
+                .put("replays", checkpoint.replays().stream().map(Replay::shown).toList());
+        checkpoint.disabled().ifPresent(why -> shown.put("disabled", why));
+        return shown;
+    }
+
+    private static void note(RoutingContext context, Rows rows, String what) {
+        LOG.atInfo()
+                .addKeyValue("organization", Bearer.caller(context).organization())
+                .addKeyValue("subscription", rows.id())
+                .log(what);
+    }
+
+    private static Answer accepted(String id) {
+        return json(202, new JsonObject().put("id", id));
+    }
+
+    private static Answer json(int status, JsonObject body) {
+        return Answer.json(status, body.toBuffer());
+    }
+}

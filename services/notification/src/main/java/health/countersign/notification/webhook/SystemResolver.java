@@ -1,0 +1,53 @@
+package health.countersign.notification.webhook;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Asks the operating system, which blocks: each name has one thread at most, and none of Vert.x's, so that a slow name
+ * server delays only its own names. Lives on one context.
+ */
+public final class SystemResolver implements Resolver {
+    private final Context context;
+    private final Map<String, Future<List<InetAddress>>> running = new HashMap<>();
+
+    /** Its threads end by themselves when they are idle. */
+    private final ExecutorService threads = Executors.newCachedThreadPool(SystemResolver::thread);
+
+    public SystemResolver(Context context) {
+        this.context = context;
+    }
+
+    @Override
+    public Future<List<InetAddress>> resolve(String host) {
+        if (running.containsKey(host)) {
+            return running.get(host);
+        }
+        Future<List<InetAddress>> found =
+                Future.fromCompletionStage(CompletableFuture.supplyAsync(() -> lookUp(host), threads), context);
+        running.put(host, found);
+        return found.onComplete(done -> running.remove(host));
+    }
+
+    private static List<InetAddress> lookUp(String host) {
+        try {
+            return List.of(InetAddress.getAllByName(host));
+        } catch (UnknownHostException unknown) {
+            return List.of();
+        }
+    }
+
+    private static Thread thread(Runnable work) {
+        Thread thread = new Thread(work, "webhook-resolver");
+        thread.setDaemon(true);
+        return thread;
+    }
+}

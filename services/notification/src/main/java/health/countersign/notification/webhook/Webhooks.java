@@ -1,0 +1,152 @@
+package health.countersign.notification.webhook;
+
+import health.countersign.platform.Platform;
+import health.countersign.platform.access.AccessPlan;
+import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.Problems;
+import health.countersign.platform.log.AccessDenial;
+import health.countersign.platform.log.KafkaSettings;
+import health.countersign.platform.settings.Secret;
+import health.countersign.platform.table.SharedTable;
+import io.micrometer.core.instrument.Gauge;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this replica's copy of the subscriptions open, and delivers while it leads. After any failure it begins anew
+ * from what Kafka has. The rest of the service does not wait for it. Lives on one context.
+ */
+public final class Webhooks {
+    private static final long AGAIN_MILLIS = 2_000;
+    private static final long DENIED_MILLIS = 30_000;
+    private static final String NOT_SET = "Webhooks are off. The operator of this service turns them on with the"
+            + " setting 'webhooks.organization', and the consortium's operator with"
+            + " './countersign topics create --rights'.";
+    private static final String NO_RIGHTS = "Webhooks are off: Kafka does not let this service use %s. The consortium's"
+            + " operator must run './countersign topics create --rights', and 'webhooks.organization' must be the"
+            + " organization of this service's certificate.";
+    private static final Logger LOG = LoggerFactory.getLogger(Webhooks.class);
+
+    private final Shared shared;
+    private final KafkaSettings kafka;
+    private final byte[] secret;
+    private Future<SharedTable> table = Future.failedFuture(off(NOT_SET).exception());
+    private Future<Void> closing = Future.succeededFuture();
+    private volatile Optional<Dispatcher> dispatcher = Optional.empty();
+    private String said = "";
+    private boolean stopped;
+
+    public Webhooks(
+            Vertx vertx, InstantSource clock, WebhookSettings settings, Access access, Notifications notifications) {
+        Guard guard = new Guard(access.resolver(), new AddressPolicy(settings.networks()));
+        this.shared = new Shared(vertx, clock, settings, access.kafka().retention(), guard, notifications);
+        this.kafka = access.kafka();
+        this.secret = Hmac.of(
+                access.key().reveal().getBytes(StandardCharsets.UTF_8),
+                "countersign/subscriptions/v1".getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * How what is outside is reached.
+     *
+     * @param key from which those are derived that encrypt subscriptions: the same for all replicas and over restarts
+     */
+    public record Access(KafkaSettings kafka, Secret key, Resolver resolver) {}
+
+    /** Begins in the background. */
+    public void start(Platform platform) {
+        if (shared.settings().organization().isEmpty()) {
+            LOG.atInfo().log(NOT_SET);
+            return;
+        }
+        platform.health().observe("webhooks", () -> table.succeeded() ? table.mapEmpty() : Future.failedFuture("off"));
+        Gauge.builder(
+                        "countersign.notification.webhooks.pending",
+                        () -> dispatcher.map(Dispatcher::pending).orElse(0))
+                .description("deliveries that wait, on the replica that delivers")
+                .register(platform.metrics());
+        Gauge.builder(
+                        "countersign.notification.webhooks.disabled",
+                        () -> dispatcher.map(Dispatcher::disabled).orElse(0L))
+                .description("disabled subscriptions, on the replica that delivers")
+                .register(platform.metrics());
+        open(AccessPlan.subscriptions(shared.settings().organization().get().value()));
+    }
+
+    private void open(String topic) {
+        if (stopped) {
+            return;
+        }
+        Future<SharedTable> opening = SharedTable.open(shared.vertx(), kafka, topic);
+        table = opening.recover(
+                failure -> Future.failedFuture(problem(topic, failure).exception()));
+        opening.onFailure(failure -> openLater(topic, failure)).onSuccess(open -> {
+            open.ended().onFailure(failure -> end(open, topic, failure));
+            if (stopped) {
+                open.close();
+            } else {
+                open.lead().onSuccess(v -> lead(open));
+            }
+        });
+    }
+
+    private void lead(SharedTable open) {
+        if (!open.ended().isComplete()) {
+            said = "";
+            LOG.atInfo().log("this replica delivers the webhooks");
+            dispatcher = Optional.of(new Dispatcher(shared, open, secret));
+            dispatcher.get().start();
+        }
+    }
+
+    private void end(SharedTable open, String topic, Throwable failure) {
+        dispatcher.ifPresent(Dispatcher::close);
+        dispatcher = Optional.empty();
+        if (!stopped) {
+            table = Future.failedFuture(problem(topic, failure).exception());
+            closing = open.close().onComplete(closed -> openLater(topic, failure));
+        }
+    }
+
+    private void openLater(String topic, Throwable failure) {
+        if (stopped) {
+            return;
+        }
+        Problem problem = problem(topic, failure);
+        if (!said.equals(problem.code())) {
+            said = problem.code();
+            LOG.atWarn().addKeyValue("why", failure.toString()).log(problem.detail());
+        }
+        shared.vertx().setTimer(problem.retryable() ? AGAIN_MILLIS : DENIED_MILLIS, fired -> open(topic));
+    }
+
+    private Problem problem(String topic, Throwable failure) {
+        return AccessDenial.of(failure, kafka).isPresent() ? off(NO_RIGHTS.formatted(topic)) : unavailable();
+    }
+
+    private static Problem off(String why) {
+        return Problem.of(501, "webhooks-off", "Webhooks are off", why);
+    }
+
+    static Problem unavailable() {
+        return Problems.unavailable("The subscriptions cannot be read or written in Kafka. Try again later.");
+    }
+
+    /** The routes of subscriptions. */
+    public SubscriptionsApi api() {
+        return new SubscriptionsApi(shared.notifications(), new Subscriptions(shared, () -> table, secret));
+    }
+
+    /** Hands the deliveries to another replica, if there is one. */
+    public Future<Void> stop() {
+        stopped = true;
+        return table.timeout(AGAIN_MILLIS, TimeUnit.MILLISECONDS)
+                .transform(open -> open.succeeded() ? open.result().close() : closing);
+    }
+}

@@ -1,0 +1,110 @@
+package health.countersign.notification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.standardwebhooks.Webhook;
+import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
+import com.standardwebhooks.exceptions.WebhookVerificationException;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+
+/** An endpoint on loopback that keeps what it gets, with the verdict of the official library for Java. */
+final class Receiver {
+    static final String SECRET = "whsec_" + Base64.getEncoder().encodeToString(new byte[32]);
+
+    /** Instead of a status: no answer. */
+    static final int SILENCE = 0;
+
+    /** Instead of a status: the connection is closed. */
+    static final int BREAK = -1;
+
+    /** One request, and what it was answered. */
+    record Post(String body, Map<String, List<String>> headers, boolean verified, int status) {
+        JsonObject event() {
+            return new JsonObject(body);
+        }
+
+        String header(String name) {
+            return headers.get(name).get(0);
+        }
+    }
+
+    private final List<Post> posts = new CopyOnWriteArrayList<>();
+    private final HttpServer server;
+    private volatile Function<JsonObject, Integer> answer;
+
+    /** @param answer the status for an event; 429 comes with a {@code Retry-After} of an hour */
+    Receiver(Vertx vertx, Function<JsonObject, Integer> answer) {
+        this.answer = answer;
+        this.server = Stage.await(vertx.createHttpServer()
+                .requestHandler(request -> request.body().onSuccess(body -> receive(request, body.toString())))
+                .listen(0, "127.0.0.1"));
+    }
+
+    private void receive(HttpServerRequest request, String body) {
+        Map<String, List<String>> headers = new HashMap<>();
+        request.headers().forEach(header -> headers.put(header.getKey(), List.of(header.getValue())));
+        int status = answer.apply(new JsonObject(body));
+        posts.add(new Post(body, headers, verifies(SECRET, body, headers), status));
+        if (status == BREAK) {
+            request.connection().close();
+        } else if (status != SILENCE) {
+            request.response()
+                    .setStatusCode(status)
+                    .putHeader("retry-after", status == 429 ? "3600" : "0")
+                    .end();
+        }
+    }
+
+    static boolean verifies(String secret, String body, Map<String, List<String>> headers) {
+        try {
+            new Webhook(secret).verify(body, headers);
+            return true;
+        } catch (WebhookVerificationException | EmptyWebhookSecretException refused) {
+            return false;
+        }
+    }
+
+    void answer(Function<JsonObject, Integer> next) {
+        answer = next;
+    }
+
+    String url(String host) {
+        return "http://" + host + ":" + server.actualPort() + "/hook";
+    }
+
+    List<Post> posts() {
+        return List.copyOf(posts);
+    }
+
+    /** The events that it answered with 2xx, all of which must be verified and as the OpenAPI document has them. */
+    List<JsonObject> accepted() {
+        List<Post> accepted =
+                posts.stream().filter(post -> post.status() / 100 == 2).toList();
+        assertThat(accepted).allMatch(Post::verified);
+        return accepted.stream().map(Post::event).toList();
+    }
+
+    /** Waits for so many. */
+    List<JsonObject> accepted(int count) {
+        await().until(() -> accepted().size() >= count);
+        List<JsonObject> events = accepted();
+        for (JsonObject event : events) {
+            assertThat(
+                            event.containsKey("subject")
+                                    ? Documented.faultOf(event)
+                                    : Documented.CONTRACT.faultOf("Announcement", event))
+                    .isEmpty();
+        }
+        return events;
+    }
+}

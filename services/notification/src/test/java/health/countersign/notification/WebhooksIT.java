@@ -1,0 +1,460 @@
+package health.countersign.notification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
+import health.countersign.notification.webhook.WebhookSettings;
+import health.countersign.platform.access.AccessPlan;
+import health.countersign.platform.log.Topic;
+import health.countersign.platform.settings.Settings;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Webhooks on a real broker. An attempt never times out here: who is not delayed by a silent one is not by chance. */
+class WebhooksIT {
+    /** Submitted, approved twice, decided, sealed, committed. */
+    private static final int STEPS = 6;
+
+    private static final int WINDOW = 10_000;
+    private static final int BREAKS = 50;
+
+    /** The last retry comes after an hour and up to a tenth more. */
+    private static final Duration OVER_AN_HOUR = Duration.ofMinutes(67);
+
+    private static final String TOPIC = AccessPlan.subscriptions("riverside");
+    private static final Map<String, Object> SETTINGS = Map.of(
+            "organization", "riverside",
+            "networks", "127.0.0.1",
+            "retries", "10ms,10ms,1h",
+            "timeout", "1h",
+            "backlog", 100,
+            "subscriptions", 5);
+
+    @TempDir
+    static Path directory;
+
+    private static Stage stage;
+    private static Play play;
+    private static Hooks hooks;
+
+    @BeforeAll
+    static void start() throws IOException {
+        stage = Stage.start(directory, WINDOW, Stage.USUAL, Settings.of(WebhookSettings.class, SETTINGS));
+        stage.name(Hooks.HOST, 1);
+        stage.name("127.0.0.1", 1);
+        stage.name("inside.test", 2);
+        play = new Play(stage.cast(), 38);
+        hooks = new Hooks(stage, Cast.RIVERSIDE);
+    }
+
+    @AfterEach
+    void forget() throws Exception {
+        stage.setClock(Duration.ZERO);
+        hooks.deleteAll();
+    }
+
+    @AfterAll
+    static void stop() {
+        stage.close();
+    }
+
+    @Test
+    void whoWasAwayGetsTheSameByWebsocketSseAndWebhookHoweverOftenEachBreaks() throws Exception {
+        String cursor = Follower.now(stage);
+        List<CardId> cards = cards(8);
+        IntStream.range(0, 4).forEach(round -> cards.forEach(WebhooksIT::change));
+        int all = 4 * cards.size() * STEPS;
+        Random random = new Random(38);
+        Set<Integer> breaks =
+                random.ints(1, all).distinct().limit(BREAKS).boxed().collect(Collectors.toSet());
+        Set<Integer> left = new HashSet<>(breaks);
+        Receiver receiver = receiver(event -> left.remove(sequence(event)) ? Receiver.BREAK : 204);
+        Follower socket = new Follower(stage, cursor);
+        Follower sse = new Follower(stage, cursor);
+
+        hooks.create(Hooks.to(receiver).put("cursor", cursor));
+        for (int until : Stream.concat(breaks.stream(), Stream.of(all)).sorted().toList()) {
+            socket.takeByWebsocket(stage.port(), until - socket.events().size());
+            sse.takeBySse(stage.port(), until - sse.events().size());
+        }
+
+        assertThat(socket.events()).extracting(WebhooksIT::id).hasSize(all).doesNotHaveDuplicates();
+        assertThat(sse.events()).isEqualTo(socket.events());
+        assertThat(byCard(receiver.accepted(all), Function.identity()))
+                .isEqualTo(byCard(socket.events(), Function.identity()));
+        assertThat(receiver.posts())
+                .filteredOn(post -> post.status() == Receiver.BREAK)
+                .hasSize(BREAKS);
+    }
+
+    @Test
+    void aKilledReplicaChangesNothing() throws Exception {
+        String cursor = Follower.now(stage);
+        Receiver receiver = receiver(event -> sequence(event) <= 20 ? 204 : Receiver.SILENCE);
+        hooks.create(Hooks.to(receiver).put("url", receiver.url("127.0.0.1")));
+        Follower socket = new Follower(stage, cursor);
+        Follower sse = new Follower(stage, cursor);
+        try (ChildReplica child = ChildReplica.start(stage, directory, SETTINGS)) {
+            stage.restart(WINDOW, Stage.USUAL, child::awaitLead);
+            cards(10).forEach(WebhooksIT::change);
+            socket.takeByWebsocket(child.port(), 25);
+            sse.takeBySse(child.port(), 33);
+            await().until(() -> receiver.posts().size() >= 27);
+
+            child.kill();
+        }
+        receiver.answer(event -> 204);
+        cards(5).forEach(WebhooksIT::change);
+
+        int all = 15 * STEPS;
+        socket.takeByWebsocket(stage.port(), all - 25);
+        sse.takeBySse(stage.port(), all - 33);
+        await().until(() -> receiver.accepted().stream().distinct().count() == all);
+        List<JsonObject> posted =
+                receiver.posts().stream().map(Receiver.Post::event).distinct().toList();
+        assertThat(posted.stream().map(WebhooksIT::sequence).sorted())
+                .containsExactlyElementsOf(IntStream.rangeClosed(1, all).boxed().toList());
+        assertThat(byCard(posted, WebhooksIT::id))
+                .isEqualTo(byCard(socket.events(), WebhooksIT::id))
+                .isEqualTo(byCard(sse.events(), WebhooksIT::id));
+    }
+
+    @Test
+    void aLeaderThatAnotherHasShutOutBeginsAnewFromWhatIsStored() throws Exception {
+        Receiver receiver = receiver(event -> 204);
+        String path = hooks.create(Hooks.to(receiver));
+        change(play.card());
+        await().until(() -> hooks.deliveries(path, "ended").size() == STEPS);
+        Map<String, Object> config = Map.of("bootstrap.servers", stage.brokers(), "transactional.id", TOPIC);
+        try (var other = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+            other.initTransactions();
+        }
+
+        change(play.card());
+
+        assertThat(receiver.accepted(2 * STEPS))
+                .extracting(WebhooksIT::sequence)
+                .isEqualTo(IntStream.rangeClosed(1, 2 * STEPS).boxed().toList());
+    }
+
+    @Test
+    void silentAndFailingEndpointsDelayNoOtherAndAFailingCardNoOtherCard() throws Exception {
+        List<CardId> cards = cards(20);
+        Predicate<JsonObject> held =
+                event -> event.getString("subject").equals(cards.get(0).value());
+        Receiver silent = receiver(event -> Receiver.SILENCE);
+        Receiver failing = receiver(event -> 500);
+        Receiver choosy = receiver(event -> held.test(event) ? 500 : 204);
+        Receiver good = receiver(event -> 204);
+        String full = hooks.create(Hooks.to(silent));
+        hooks.create(Hooks.to(failing));
+        String path = hooks.create(Hooks.to(choosy));
+        hooks.create(Hooks.to(good));
+
+        cards.forEach(WebhooksIT::change);
+
+        assertThat(good.accepted(20 * STEPS)).hasSize(20 * STEPS);
+        assertThat(choosy.accepted(19 * STEPS)).noneMatch(held);
+        await().until(() -> silent.posts().size() == 16 && hooks.get(full).getInteger("pending") == 100);
+        await().until(() -> hooks.deliveries(path, "pending").stream().anyMatch(row -> attempts(row) == 3));
+        choosy.answer(event -> 204);
+        hooks.send("POST", path + "/resume", null, 202);
+        assertThat(byCard(choosy.accepted(20 * STEPS), WebhooksIT::id))
+                .isEqualTo(byCard(good.accepted(), WebhooksIT::id));
+    }
+
+    @Test
+    void aRetryAnHourLaterIsSignedAnewAndTheLibraryAcceptsIt() throws Exception {
+        stage.setClock(OVER_AN_HOUR.negated());
+        Receiver receiver = receiver(event -> 429);
+        String path = hooks.create(commits(receiver));
+        change(play.card());
+        JsonObject waiting = failed(path, 1);
+        receiver.answer(event -> 204);
+
+        stage.setClock(Duration.ZERO);
+
+        receiver.accepted(1);
+        Receiver.Post first = receiver.posts().get(0);
+        Receiver.Post second = receiver.posts().get(1);
+        assertThat(first.verified())
+                .as("its timestamp is too old for the library")
+                .isFalse();
+        assertThat(second.body()).isEqualTo(first.body());
+        assertThat(second.header("webhook-id"))
+                .isEqualTo(first.header("webhook-id"))
+                .isEqualTo(id(first.event()));
+        assertThat(Instant.parse(waiting.getString("nextAttempt")))
+                .isAfterOrEqualTo(Instant.ofEpochSecond(Long.parseLong(first.header("webhook-timestamp")) + 3600));
+    }
+
+    @Test
+    void afterTheLastRetryItIsDisabledWithANoticeAndLosesNothing() throws Exception {
+        stage.setClock(OVER_AN_HOUR.negated());
+        Receiver receiver = receiver(event -> 500);
+        Receiver notices = receiver(event -> 204);
+        String path = hooks.create(commits(receiver).put("noticeUrl", notices.url(Hooks.HOST)));
+        String first = change(play.card());
+        failed(path, 3);
+
+        stage.setClock(Duration.ZERO);
+
+        JsonObject notice = notices.accepted(1).get(0);
+        assertThat(notice.getString("type")).isEqualTo("health.countersign.disabled.v1");
+        assertThat(notice.getJsonObject("data").getString("reason")).isEqualTo("retries-exhausted");
+        assertThat(hooks.get(path).getString("status")).isEqualTo("disabled");
+        String second = change(play.card());
+        Receiver moved = receiver(event -> 204);
+        hooks.send("PUT", path + "/endpoint", new JsonObject().put("url", moved.url(Hooks.HOST)), 200);
+        hooks.send("POST", path + "/resume", null, 202);
+        assertThat(moved.accepted(2)).extracting(WebhooksIT::id).containsExactlyInAnyOrder(first, second);
+        assertThat(receiver.posts()).hasSize(4);
+    }
+
+    @Test
+    void goneDisablesAtOnceAndWhatTheLogLosesMeanwhileIsSaid() throws Exception {
+        Receiver receiver = receiver(event -> 410);
+        String path = hooks.create(commits(receiver));
+        change(play.card(0));
+        await().until(() -> hooks.get(path).containsKey("disabled"));
+        assertThat(hooks.get(path).getJsonObject("disabled").getString("reason"))
+                .isEqualTo("gone");
+        assertThat(receiver.posts()).hasSize(1);
+        change(play.card(0));
+        stage.restart(WINDOW, Stage.USUAL, () -> {
+            for (Topic topic : Flow.TOPICS) {
+                stage.forget(topic, 0);
+            }
+        });
+        receiver.answer(event -> 204);
+
+        hooks.send("POST", path + "/resume", null, 202);
+
+        assertThat(receiver.accepted(2))
+                .extracting(event -> event.getString("type"))
+                .containsExactlyInAnyOrder("health.countersign.committed.v1", "health.countersign.gap.v1");
+    }
+
+    @Test
+    void aReplaySendsWhatHappenedInItsRangeAgain() throws Exception {
+        Receiver receiver = receiver(event -> 204);
+        String path = hooks.create(commits(receiver));
+        CardId card = play.card();
+        IntStream.range(0, 4).forEach(round -> change(card));
+        List<JsonObject> first = receiver.accepted(4);
+        JsonObject range = new JsonObject()
+                .put("from", first.get(1).getString("time"))
+                .put("until", first.get(3).getString("time"));
+
+        String replay = hooks.send("POST", path + "/replays", range, 202).getString("id");
+
+        List<JsonObject> again = receiver.accepted(6).subList(4, 6);
+        assertThat(again).extracting(WebhooksIT::id).containsExactly(id(first.get(1)), id(first.get(2)));
+        assertThat(again).extracting(event -> event.getString("replayid")).containsOnly(replay);
+        await().until(() -> hooks.get(path).getJsonArray("replays").isEmpty());
+        assertThat(hooks.deliveries(path, "all").get(0).getLong("number")).isEqualTo(6);
+        hooks.send("POST", path + "/replays", new JsonObject().put("from", "2001-01-01T00:00:00+01:00"), 410);
+    }
+
+    @Test
+    void aTestEventIsSignedWithTheOldSecretAndTheNewAndIsInTheLog() throws Exception {
+        Receiver receiver = receiver(event -> 204);
+        String path = hooks.create(Hooks.to(receiver));
+        String secret = hooks.send("POST", path + "/secrets", null, 201).getString("secret");
+
+        String id = hooks.send("POST", path + "/test", null, 202).getString("id");
+
+        assertThat(receiver.accepted(1)).extracting(WebhooksIT::id).containsExactly(id);
+        Receiver.Post post = receiver.posts().get(0);
+        assertThat(Receiver.verifies(secret, post.body(), post.headers())).isTrue();
+        JsonObject row = await().until(() -> hooks.deliveries(path, "ended"), rows -> !rows.isEmpty())
+                .get(0);
+        assertThat(row.getString("state")).isEqualTo("delivered");
+        assertThat(Hooks.list(row, "attempts").get(0).getInteger("status")).isEqualTo(204);
+    }
+
+    @Test
+    void aNameThatLaterLeadsIntoAnotherNetworkIsNotFollowed() throws Exception {
+        Receiver receiver = receiver(event -> 204);
+        stage.name("moving.test", 1);
+        String path = hooks.create(commits(receiver).put("url", receiver.url("moving.test")));
+        stage.name("moving.test", 2);
+
+        change(play.card());
+
+        assertThat(Hooks.list(failed(path, 3), "attempts"))
+                .extracting(attempt -> attempt.getString("error"))
+                .containsOnly("address-refused");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    {"url": "http://inside.test/"}                | 422 | address-refused      | webhooks.networks
+                    {"noticeUrl": "https://inside.test/"}         | 422 | address-refused      | no public address
+                    {"url": "https://unknown.test/"}              | 422 | host-unknown         | resolved
+                    {"url": "ftp://hooks.test/"}                  | 400 | malformed            | http or https
+                    {"url": "http://me:secret@hooks.test/"}       | 400 | malformed            | no user
+                    {"secret": "password"}                        | 400 | malformed            | whsec_
+                    {"filters": {}}                               | 400 | malformed            | does not belong
+                    {"filter": {"organizations": ["nobody"]}}     | 400 | filter-unsatisfiable | not a member
+                    {"cursor": "yesterday"}                       | 400 | cursor-invalid       | not issued
+                    """)
+    void whatCannotWorkIsRefusedWithItsCause(String fields, int status, String code, String cause) throws Exception {
+        JsonObject body = Hooks.to(receiver(event -> 204)).mergeIn(new JsonObject(fields));
+
+        JsonObject problem = hooks.send("POST", Hooks.ALL, body, status);
+
+        assertThat(problem.getString("code")).isEqualTo(code);
+        assertThat(problem.getString("detail")).contains(cause);
+    }
+
+    @Test
+    void aRepeatedRequestMakesOneSubscriptionAndThereIsALimit() throws Exception {
+        JsonObject body = commits(receiver(event -> 204));
+        JsonObject first = hooks.send("POST", Hooks.ALL, body, 201, "idempotency-key", "a");
+
+        assertThat(hooks.send("POST", Hooks.ALL, body, 201, "idempotency-key", "a"))
+                .isEqualTo(first);
+        hooks.send("POST", Hooks.ALL, body.copy().put("description", "other"), 422, "idempotency-key", "a");
+        for (int more = 0; more < 4; more++) {
+            hooks.create(body);
+        }
+        assertThat(hooks.send("POST", Hooks.ALL, body, 409).getString("detail")).contains("webhooks.subscriptions");
+    }
+
+    @Test
+    void anOrganizationSeesOnlyItsOwnSubscriptionsAndHearsOnlyWhatItMay() throws Exception {
+        Hooks insurer = new Hooks(stage, Cast.NORTHSTAR);
+        Receiver receiver = receiver(event -> 204);
+        String path = insurer.create(commits(receiver));
+        CardId card = play.card();
+        Parties hospitals = Parties.of(List.of(Cast.LAKESIDE, Cast.MERIDIAN, Cast.RIVERSIDE, Cast.ST_MARY));
+        stage.commit(
+                play,
+                List.of(play.propose(card, Section.MEDICAL, Cast.ST_MARY, hospitals)),
+                Cast.LAKESIDE,
+                Cast.MERIDIAN);
+        String visible = change(card);
+
+        assertThat(receiver.accepted(1)).extracting(WebhooksIT::id).containsExactly(visible);
+        assertThat(hooks.get(Hooks.ALL).getJsonArray("subscriptions")).isEmpty();
+        hooks.send("DELETE", path, null, 404);
+        assertThat(Http.get(stage, path, stage.token(Cast.NORTHSTAR)).statusCode())
+                .isEqualTo(403);
+        insurer.deleteAll();
+    }
+
+    @Test
+    void kafkaHoldsNothingReadableAndNothingOfADeletedSubscription() throws Exception {
+        Receiver receiver = receiver(event -> 500);
+        String path = hooks.create(commits(receiver));
+        String id = hooks.get(path).getString("id");
+        CardId card = play.card();
+        change(card);
+        failed(path, 3);
+
+        assertThat(stored(id)).hasSize(3);
+        assertThat(stored(id).toString()).doesNotContain(card.value(), Hooks.HOST, "whsec_", "committed");
+        hooks.send("DELETE", path, null, 204);
+        await().until(() -> stored(id).isEmpty());
+    }
+
+    /** The latest value of each key of a subscription. */
+    private static Map<String, String> stored(String id) {
+        Map<String, String> rows = new HashMap<>();
+        TopicPartition partition = new TopicPartition(TOPIC, 0);
+        Map<String, Object> config = Map.of("bootstrap.servers", stage.brokers(), "auto.offset.reset", "earliest");
+        try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(partition));
+            long end = consumer.endOffsets(List.of(partition)).get(partition);
+            while (consumer.position(partition) < end) {
+                for (ConsumerRecord<String, String> row : consumer.poll(Duration.ofSeconds(1))) {
+                    rows.put(row.key(), row.value());
+                }
+            }
+        }
+        rows.entrySet().removeIf(row -> row.getValue() == null || !row.getKey().contains(id));
+        return rows;
+    }
+
+    /** The only pending delivery, once it has failed so often. */
+    private static JsonObject failed(String path, int attempts) {
+        return await().until(
+                        () -> hooks.deliveries(path, "pending"),
+                        rows -> rows.size() == 1 && attempts(rows.get(0)) == attempts)
+                .get(0);
+    }
+
+    private static int attempts(JsonObject delivery) {
+        return delivery.getJsonArray("attempts").size();
+    }
+
+    private static Receiver receiver(Function<JsonObject, Integer> answer) {
+        return new Receiver(stage.vertx(), answer);
+    }
+
+    private static JsonObject commits(Receiver receiver) {
+        return Hooks.to(receiver).put("filter", Map.of("types", List.of("committed")));
+    }
+
+    private static List<CardId> cards(int count) {
+        return Stream.generate(play::card).limit(count).toList();
+    }
+
+    /** Gives the id of its last event, when the service has read that: a later test does not get it for news. */
+    private static String change(CardId card) {
+        Proposal proposal = play.propose(card, Section.IDENTITY, Cast.ST_MARY);
+        stage.commit(play, List.of(proposal), Cast.LAKESIDE, Cast.MERIDIAN);
+        String id = proposal.id().hex() + "/committed";
+        await().pollInterval(Duration.ofMillis(20))
+                .until(() -> Http.get(stage, "/v1/trace/" + proposal.id().hex(), stage.token(Cast.ST_MARY))
+                        .body()
+                        .contains(id));
+        return id;
+    }
+
+    private static String id(JsonObject event) {
+        return event.getString("id");
+    }
+
+    private static Integer sequence(JsonObject event) {
+        return Integer.valueOf(event.getString("sequence"));
+    }
+
+    private static <T> Map<String, List<T>> byCard(List<JsonObject> events, Function<JsonObject, T> what) {
+        return events.stream()
+                .collect(Collectors.groupingBy(
+                        event -> event.getString("subject"), Collectors.mapping(what, Collectors.toList())));
+    }
+}
