@@ -81,6 +81,7 @@ notification:
   window: 50000
   connections: 1000
   origins: []
+  webhooks: {enabled: false, networks: [], trustSecret: ""}
   # Keeps the record of who subscribed to which cards; without one it is in the service's log.
   volume: {}
   resources:
@@ -116,6 +117,7 @@ networkPolicy:
   postgres: {ports: [5432], to: []}
   issuers: {ports: [443], to: []}
   services: {ports: [443], to: []}
+  webhooks: {ports: [443], to: []}
 
 # Objects for the Prometheus operator: what to ask, and the alerts of alerts.yaml.
 monitoring: {enabled: false, labels: {}}

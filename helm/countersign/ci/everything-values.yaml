@@ -52,6 +52,7 @@ organizations:
       window: 10000
       connections: 50
       origins: ["https://portal.clinic.example"]
+      webhooks: {enabled: true, networks: [10.20.0.0/16], trustSecret: clinic-authority}
       volume: {size: 1Gi}
       resources: {limits: {memory: 2Gi}}
   - id: insurer
@@ -103,6 +104,7 @@ networkPolicy:
   dns: {ports: [53], to: [{podSelector: {matchExpressions: [{key: k8s-app, operator: In, values: [kube-dns]}]}}]}
   issuers: {ports: [8443], to: [{ipBlock: {cidr: 203.0.113.0/24, except: [203.0.113.7/32]}}]}
   services: {ports: [443], to: [{ipBlock: {cidr: 198.51.100.0/24}}]}
+  webhooks: {ports: [9443], to: [{ipBlock: {cidr: 10.20.0.0/16}}]}
 logLevel: debug
 javaOptions: -XX:MaxRAMPercentage=60
 podAnnotations: {example.com/scrape: "true"}

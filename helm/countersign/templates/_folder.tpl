@@ -32,6 +32,11 @@ projected:
         optional: true
         items: [{key: later.key, path: keys/later.key}]
     {{- end }}
+    {{- with dig "webhooks" "trustSecret" "" $program }}
+    - secret:
+        name: {{ . }}
+        items: [{key: ca.crt, path: webhooks/ca.crt}]
+    {{- end }}
     {{- with $program.cursorKey }}
     - secret:
         name: {{ required (printf "%s needs notification.cursorKey.secret, the Secret that authenticates cursors" $program.name) .secret }}

@@ -180,7 +180,18 @@ window: {{ int .window }}
 {{- if .recordsHost }}
 services: {{ toJson (dict .organization (printf "%s://%s" (empty $.root.Values.ingress.tlsSecret | ternary "http" "https") .recordsHost)) }}
 {{- end }}
+{{- if dig "webhooks" "enabled" false . }}
+webhooks:
+  organization: {{ .organization }}
+  networks: {{ .webhooks.networks | default list | toJson }}
+  {{- if .webhooks.trustSecret }}
+  trust: webhooks/ca.crt
+  {{- end }}
+{{- end }}
 stream:
+  {{- if .host }}
+  public-url: {{ printf "%s://%s" (empty $.root.Values.ingress.tlsSecret | ternary "http" "https") .host | toJson }}
+  {{- end }}
   connections: {{ int .connections }}
   origins: {{ toJson .origins }}
   {{- if include "countersign.volume" . }}

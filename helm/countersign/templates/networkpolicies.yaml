@@ -21,6 +21,9 @@ spec:
 {{- if and (ne $program.kind "validator") (or (include "countersign.asksIssuers" $) (dig "oauth" "" ($program.outbound | default dict))) }}
 {{- $needs = append $needs $policy.issuers }}
 {{- end }}
+{{- if dig "webhooks" "enabled" false $program }}
+{{- $needs = append $needs ($policy.webhooks | default (dict "ports" (list 443))) }}
+{{- end }}
 {{- if $program.outbound }}
 {{- $needs = append $needs $policy.services }}
 {{- end }}

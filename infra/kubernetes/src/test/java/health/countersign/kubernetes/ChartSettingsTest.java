@@ -56,7 +56,11 @@ class ChartSettingsTest {
             "stream.session",
             "stream.slow",
             "streams.commit",
-            "streams.session");
+            "streams.session",
+            "webhooks.backlog",
+            "webhooks.retries",
+            "webhooks.subscriptions",
+            "webhooks.timeout");
 
     /** What the image itself says. */
     private static final Map<String, String> ENVIRONMENT =

@@ -129,6 +129,16 @@ class ChartTest {
         assertThat(traffic(objects, "demo-insurer", "ingress")).doesNotContain(office);
     }
 
+    @Test
+    void webhooksAreLetOutOnlyOfANotificationServiceThatSendsThem() {
+        List<KubernetesObject> objects = Chart.render(Chart.values("everything"));
+
+        assertThat(traffic(objects, "demo-clinic-notification", "egress")).contains("\"port\":9443", "10.20.0.0/16");
+        assertThat(traffic(objects, "demo-clinic", "egress")).doesNotContain("\"port\":9443");
+        assertThat(traffic(Chart.render(Chart.values("trial")), "demo-insurer-notification", "egress"))
+                .doesNotContain("\"port\":443");
+    }
+
     private static String traffic(List<KubernetesObject> objects, String program, String direction) {
         return objects.stream()
                 .filter(object -> object.kind().equals("NetworkPolicy"))
