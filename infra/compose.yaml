@@ -8,6 +8,7 @@
 #
 # Folders and keys are made in ./consortium beside this file, or where COUNTERSIGN_CONSORTIUM says; the rest is in
 # volumes. Services are at 127.0.0.1:8081 to 8085, notification and dashboard at 127.0.0.1:8181. It takes 4 GiB of memory.
+# With --profile gateways, hospital-a and the billing office take HL7 v2 at 127.0.0.1:2575 and 2576.
 # Inside the network nobody has to authenticate to Kafka or the ledger: for trying out only.
 
 x-broker: &broker
@@ -91,6 +92,9 @@ services:
           --ledger-stream ws://ledger-0:9985,ws://ledger-1:9985,ws://ledger-2:9985,ws://ledger-3:9985 \
           --services 'http://{organization}:8080' \
           --postgres jdbc:postgresql://postgres:5432
+        for each in hospital-a billing-office; do
+          countersign consortium add-gateway "$$each" --dir /consortium --service "http://$$each:8080"
+        done
         chown -R 10001:10001 /consortium/organizations
         chown 999:999 /consortium/postgres.sql
     healthcheck: {disable: true}
@@ -251,6 +255,27 @@ services:
       <<: *ports
       COUNTERSIGN_SETTINGS: /var/lib/countersign/notification.yaml
     ports: ["127.0.0.1:8181:8080"]
+    volumes: ["${COUNTERSIGN_CONSORTIUM:-./consortium}/organizations/billing-office:/var/lib/countersign"]
+
+  gateway-of-hospital-a:
+    <<: *program
+    profiles: [gateways]
+    image: countersign/gateway:${COUNTERSIGN_TAG:-dev}
+    environment:
+      <<: *ports
+      COUNTERSIGN_MLLP_HL7V2_HOST: 0.0.0.0
+      COUNTERSIGN_SETTINGS: /var/lib/countersign/gateway.yaml
+    ports: ["127.0.0.1:2575:2575", "127.0.0.1:8575:8080"]
+    volumes: ["${COUNTERSIGN_CONSORTIUM:-./consortium}/organizations/hospital-a:/var/lib/countersign"]
+  gateway-of-billing-office:
+    <<: *program
+    profiles: [gateways]
+    image: countersign/gateway:${COUNTERSIGN_TAG:-dev}
+    environment:
+      <<: *ports
+      COUNTERSIGN_MLLP_HL7V2_HOST: 0.0.0.0
+      COUNTERSIGN_SETTINGS: /var/lib/countersign/gateway.yaml
+    ports: ["127.0.0.1:2576:2575", "127.0.0.1:8576:8080"]
     volumes: ["${COUNTERSIGN_CONSORTIUM:-./consortium}/organizations/billing-office:/var/lib/countersign"]
 
 volumes:

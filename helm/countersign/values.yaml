@@ -12,6 +12,7 @@ organizations: []
 #        password: {secret: hospital-a-database, key: password}
 #    validator: {enabled: true}          # what differs from 'validator' below
 #    notification: {enabled: true}       # what differs from 'notification' below
+#    gateway: {enabled: true}            # what differs from 'gateway' below
 
 image:
   repository: countersign/countersign
@@ -87,6 +88,24 @@ notification:
   resources:
     requests: {cpu: 100m, memory: 1Gi}
     limits: {memory: 1Gi}
+
+# What every organization's gateway for HL7 v2 and X12 has, unless its entry says otherwise.
+gateway:
+  enabled: false
+  host: ""
+  tlsSecret: ""
+  journalKey: {secret: "", key: journal.key}
+  # How it gets tokens for the organization's own service: oauth or local, as in member.outbound.
+  tokens: {}
+  # As in its settings file: mllp, feeds, x12, delivery, journal.keep.
+  settings: {}
+  # Peers of a NetworkPolicy: who may connect to the MLLP ports, and where feeds may connect to.
+  senders: []
+  receivers: []
+  volume: {size: 10Gi}
+  resources:
+    requests: {cpu: 100m, memory: 768Mi}
+    limits: {memory: 768Mi}
 
 # Before the first program starts, and before each upgrade.
 preparation:

@@ -42,6 +42,11 @@ projected:
         name: {{ required (printf "%s needs notification.cursorKey.secret, the Secret that authenticates cursors" $program.name) .secret }}
         items: [{key: {{ .key }}, path: cursor.key}]
     {{- end }}
+    {{- with $program.journalKey }}
+    - secret:
+        name: {{ required (printf "%s needs gateway.journalKey.secret, the Secret that encrypts its journal" $program.name) .secret }}
+        items: [{key: {{ .key }}, path: journal.key}]
+    {{- end }}
     {{- range $file, $value := dict "client-secret" (dig "oauth" "clientSecret" dict ($program.outbound | default dict)) "tokens.key" (dig "local" "key" dict ($program.outbound | default dict)) }}
     {{- with $value }}
     - secret:

@@ -1,7 +1,7 @@
 {{- /*
-Everything that runs, as a list under 'programs': each organization's own service, and its validator and notification
-service where they are switched on. Each has what its kind has, overlaid by what the organization says, and:
-  kind       member, validator or notification
+Everything that runs, as a list under 'programs': each organization's own service, and its validator, notification
+service and gateway where they are switched on. Each has what its kind has, overlaid by what the organization says, and:
+  kind       member, validator, notification or gateway
   program    what 'countersign run' calls it
   name       of its objects
 */ -}}
@@ -9,11 +9,20 @@ service where they are switched on. Each has what its kind has, overlaid by what
 {{- $programs := list -}}
 {{- range $organization := $.Values.organizations -}}
   {{- $id := $organization.id -}}
-  {{- $own := omit $organization "validator" "notification" -}}
+  {{- $own := omit $organization "validator" "notification" "gateway" -}}
   {{- $member := mergeOverwrite (deepCopy $.Values.member) $own (dict "kind" "member" "program" $organization.role "name" $id "enabled" true) -}}
   {{- $validator := mergeOverwrite (deepCopy $.Values.validator) ($organization.validator | default dict) (dict "kind" "validator" "program" "validator" "name" (printf "%s-validator" $id)) -}}
   {{- $notification := mergeOverwrite (deepCopy $.Values.notification) ($organization.notification | default dict) (dict "kind" "notification" "program" "notification" "name" (printf "%s-notification" $id) "recordsHost" $member.host) -}}
-  {{- range $program := list $member $validator $notification -}}
+  {{- $gateway := mergeOverwrite (deepCopy $.Values.gateway) ($organization.gateway | default dict) (dict "kind" "gateway" "program" "gateway" "name" (printf "%s-gateway" $id) "replicas" 1) -}}
+  {{- if $gateway.enabled -}}
+    {{- if not $gateway.tokens -}}
+      {{- fail (printf "the gateway of %s needs gateway.tokens: how it gets tokens for the organization's service" $id) -}}
+    {{- end -}}
+    {{- $service := printf "%s://%s-%s:8080" (empty $member.tlsSecret | ternary "http" "https") $.Release.Name $id -}}
+    {{- $_ := set $gateway "outbound" (merge (dict "services" (dict $id $service)) $gateway.tokens) -}}
+    {{- $_ := set $gateway "role" $organization.role -}}
+  {{- end -}}
+  {{- range $program := list $member $validator $notification $gateway -}}
     {{- if $program.enabled -}}
       {{- $name := printf "%s-%s" $.Release.Name $program.name -}}
       {{- if gt (len $name) 52 -}}
@@ -41,4 +50,13 @@ service where they are switched on. Each has what its kind has, overlaid by what
 {{- /* Whether it may ask https addresses for the keys of issuers: "yes", or nothing. */ -}}
 {{- define "countersign.asksIssuers" -}}
 {{- range .Values.auth.issuers }}{{ if .jwksUri }}yes{{ end }}{{ end -}}
+{{- end -}}
+
+{{- /* The ports on which a gateway takes HL7 v2, as a list under 'ports'. */ -}}
+{{- define "countersign.mllpPorts" -}}
+{{- $ports := list -}}
+{{- range dig "mllp" dict (.settings | default dict) -}}
+  {{- $ports = append $ports (int (.port | default 2575)) -}}
+{{- end -}}
+{{- toYaml (dict "ports" $ports) -}}
 {{- end -}}

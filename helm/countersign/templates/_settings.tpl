@@ -4,9 +4,11 @@
 {{- $program := .program -}}
 management: {host: 0.0.0.0, port: 9400}
 logs: {format: json, level: {{ $values.logLevel }}}
+{{- if ne $program.kind "gateway" }}
 consortium: consortium.json
 {{ include "countersign.settings.kafka" . }}
-{{- if ne $program.kind "notification" }}
+{{- end }}
+{{- if has $program.kind (list "member" "validator") }}
 ledger:
   apis: [{{ range $i, $node := $program.ledgerNodes }}{{ if $i }}, {{ end }}{{ toJson $node.api }}{{ end }}]
   streams: [{{ range $i, $node := $program.ledgerNodes }}{{ if $i }}, {{ end }}{{ toJson $node.stream }}{{ end }}]
@@ -47,8 +49,9 @@ auth:
       {{- end }}
     {{- end }}
   {{- with $program.outbound }}
+  {{- $own := eq $program.kind "gateway" | ternary (dict "audience" (include "countersign.audience" (dict "root" $.root "program" (dict "organization" $program.organization "name" (trimSuffix "-gateway" $program.name))))) dict }}
   outbound:
-    {{- include "countersign.settings.outbound" . | nindent 4 }}
+    {{- include "countersign.settings.outbound" (merge $own .) | nindent 4 }}
   {{- end }}
 {{- end }}
 {{ include (printf "countersign.settings.%s" $program.kind) . }}
@@ -158,6 +161,17 @@ store:
     {{- end }}
   {{- end }}
   {{- end }}
+{{- end -}}
+{{- end -}}
+
+{{- define "countersign.settings.gateway" -}}
+{{- with .program -}}
+{{- $settings := deepCopy .settings -}}
+{{- range $settings.mllp -}}
+  {{- $_ := merge . (dict "host" "0.0.0.0" "role" (eq $.program.role "billing" | ternary "billing" "medical")) -}}
+{{- end -}}
+{{- $journal := dict "directory" "/var/lib/countersign/journal" "key-file" "journal.key" -}}
+{{ toYaml (merge $settings (dict "organization" .organization "service" (get .outbound.services .organization) "journal" $journal)) }}
 {{- end -}}
 {{- end -}}
 

@@ -15,6 +15,9 @@ spec:
 {{- range $program := $programs }}
 {{- $context := dict "root" $ "program" $program }}
 {{- $needs := eq $program.kind "notification" | ternary (list $policy.dns $policy.kafka) (list $policy.dns $policy.kafka $policy.ledger) }}
+{{- if eq $program.kind "gateway" }}
+{{- $needs = list $policy.dns }}
+{{- end }}
 {{- if and (eq $program.kind "member") (not (include "countersign.volume" $program)) }}
 {{- $needs = append $needs $policy.postgres }}
 {{- end }}
@@ -24,7 +27,7 @@ spec:
 {{- if dig "webhooks" "enabled" false $program }}
 {{- $needs = append $needs ($policy.webhooks | default (dict "ports" (list 443))) }}
 {{- end }}
-{{- if $program.outbound }}
+{{- if and $program.outbound (ne $program.kind "gateway") }}
 {{- $needs = append $needs $policy.services }}
 {{- end }}
 ---
@@ -46,13 +49,25 @@ spec:
     {{- include "countersign.from" (dict "namespaces" $policy.apiFrom "port" "api") | nindent 4 }}
     {{- end }}
     {{- range $caller := $programs }}
-    {{- if and $caller.outbound (hasKey $caller.outbound.services $program.organization) (eq $program.kind "member") }}
+    {{- if and $caller.outbound (hasKey $caller.outbound.services $program.organization) (or (eq $program.kind "member") (and (eq $program.kind "notification") (dig "feeds" "" ($caller.settings | default dict)))) }}
     - from: [{podSelector: {matchLabels: {{ include "countersign.selector" (dict "root" $ "program" $caller) | fromYaml | toJson }}}}]
       ports: [{port: api}]
     {{- end }}
     {{- end }}
     {{- include "countersign.from" (dict "namespaces" $policy.managementFrom "port" "management") | nindent 4 }}
+    {{- range $port := (include "countersign.mllpPorts" $program | fromYaml).ports }}
+    {{- with $program.senders }}
+    - {from: {{ toJson . }}, ports: [{port: {{ $port }}}]}
+    {{- end }}
+    {{- end }}
   egress:
+    {{- if eq $program.kind "gateway" }}
+    - to: [{podSelector: {matchLabels: {{ toJson (merge (dict "countersign.health/organization" $program.organization) $release) }}}}]
+      ports: [{port: 8080}]
+    {{- with $program.receivers }}
+    - to: {{ toJson . }}
+    {{- end }}
+    {{- end }}
     {{- range $needs }}
     {{- include "countersign.to" . | nindent 4 }}
     {{- end }}

@@ -50,6 +50,9 @@ spec:
             {{- if ne $program.kind "validator" }}
             - {name: api, containerPort: 8080}
             {{- end }}
+            {{- range (include "countersign.mllpPorts" $program | fromYaml).ports }}
+            - {name: mllp-{{ . }}, containerPort: {{ . }}}
+            {{- end }}
             - {name: management, containerPort: 9400}
           startupProbe:
             httpGet: {path: /livez, port: management}

@@ -14,6 +14,9 @@ spec:
     {{- if ne $program.kind "validator" }}
     - {name: api, port: 8080, targetPort: api}
     {{- end }}
+    {{- range (include "countersign.mllpPorts" $program | fromYaml).ports }}
+    - {name: mllp-{{ . }}, port: {{ . }}, targetPort: mllp-{{ . }}}
+    {{- end }}
     - {name: management, port: 9400, targetPort: management}
 ---
 apiVersion: v1

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.app.command.OperatorSettings;
+import health.countersign.gateway.GatewaySettings;
 import health.countersign.member.MemberSettings;
 import health.countersign.member.keys.KeyDirectory;
 import health.countersign.notification.NotificationSettings;
@@ -31,11 +32,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ChartSettingsTest {
     private static final Map<String, Class<? extends Record>> PROGRAMS = Map.of(
-            "medical", MemberSettings.class,
-            "billing", MemberSettings.class,
-            "insurance", MemberSettings.class,
-            "validator", ValidatorSettings.class,
-            "notification", NotificationSettings.class);
+            "medical",
+            MemberSettings.class,
+            "billing",
+            MemberSettings.class,
+            "insurance",
+            MemberSettings.class,
+            "validator",
+            ValidatorSettings.class,
+            "notification",
+            NotificationSettings.class,
+            "gateway",
+            GatewaySettings.class);
 
     /** What nobody has had to change yet; whoever has to makes a value of it. */
     private static final Set<String> LEFT_AT_THEIR_DEFAULTS = Set.of(

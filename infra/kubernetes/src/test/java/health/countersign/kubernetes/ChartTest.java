@@ -139,6 +139,19 @@ class ChartTest {
                 .doesNotContain("\"port\":443");
     }
 
+    @Test
+    void aGatewayTakesItsSendersAndReachesItsOwnServiceButNotKafka() {
+        List<KubernetesObject> objects = Chart.render(Chart.values("gateway"));
+
+        assertThat(traffic(objects, "demo-hospital-a-gateway", "ingress")).contains("192.0.2.0/24", "\"port\":2575");
+        assertThat(traffic(objects, "demo-hospital-a-gateway", "egress"))
+                .contains("\"port\":8080", "192.0.2.17/32")
+                .doesNotContain("9092");
+        assertThat(List.of("demo-hospital-a", "demo-hospital-a-notification"))
+                .allSatisfy(program ->
+                        assertThat(traffic(objects, program, "ingress")).contains("gateway"));
+    }
+
     private static String traffic(List<KubernetesObject> objects, String program, String direction) {
         return objects.stream()
                 .filter(object -> object.kind().equals("NetworkPolicy"))

@@ -2,6 +2,8 @@ package health.countersign.gateway;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.DeliverySettings;
+import health.countersign.gateway.hl7v2.EndpointSettings;
+import health.countersign.gateway.hl7v2.feed.FeedSettings;
 import health.countersign.gateway.journal.JournalSettings;
 import health.countersign.gateway.x12.X12Settings;
 import health.countersign.platform.ProgramSettings;
@@ -10,6 +12,8 @@ import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.operations.LogSettings;
 import health.countersign.platform.operations.ManagementSettings;
 import java.net.URI;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -17,6 +21,8 @@ import java.util.Set;
  *
  * @param service the address of the organization's own service, without {@code /fhir}
  * @param auth whose tokens the gateway takes, and under {@code outbound} how it gets its own for that service
+ * @param mllp endpoints for HL7 v2, by names that stay the same: their messages are kept under them
+ * @param feeds systems that get as HL7 v2 what other organizations commit, by such names
  */
 public record GatewaySettings(
         ManagementSettings management,
@@ -27,10 +33,19 @@ public record GatewaySettings(
         URI service,
         JournalSettings journal,
         DeliverySettings delivery,
-        X12Settings x12)
+        X12Settings x12,
+        Map<String, EndpointSettings> mllp,
+        Map<String, FeedSettings> feeds)
         implements ProgramSettings {
 
     public GatewaySettings {
+        mllp = Map.copyOf(mllp);
+        feeds = Map.copyOf(feeds);
+        if (!Collections.disjoint(mllp.keySet(), feeds.keySet())
+                || mllp.containsKey("x12")
+                || feeds.containsKey("x12")) {
+            throw new IllegalArgumentException("need another name for each of 'mllp' and 'feeds', and none is x12");
+        }
         if (auth.outbound().isEmpty()) {
             throw new IllegalArgumentException("need 'auth.outbound': how the gateway gets tokens for the service");
         }

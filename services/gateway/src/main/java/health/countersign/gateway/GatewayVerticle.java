@@ -4,6 +4,10 @@ import health.countersign.gateway.delivery.Courier;
 import health.countersign.gateway.delivery.Format;
 import health.countersign.gateway.delivery.Intake;
 import health.countersign.gateway.delivery.OwnService;
+import health.countersign.gateway.hl7v2.Hl7Format;
+import health.countersign.gateway.hl7v2.MllpServer;
+import health.countersign.gateway.hl7v2.feed.Feed;
+import health.countersign.gateway.hl7v2.feed.Receiver;
 import health.countersign.gateway.http.AddressFile;
 import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.journal.Journal;
@@ -23,7 +27,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Wires the gateway: the journal, the formats, delivery and the API. */
@@ -34,6 +40,7 @@ public final class GatewayVerticle extends VerticleBase {
     /** What was started, the latest first. */
     private final Deque<Supplier<Future<?>>> running = new ArrayDeque<>();
 
+    private final Map<String, Integer> mllpPorts = new ConcurrentHashMap<>();
     private HttpServer server;
 
     public GatewayVerticle(GatewaySettings settings, Platform platform) {
@@ -44,6 +51,11 @@ public final class GatewayVerticle extends VerticleBase {
     /** Where it serves HTTP, once it is deployed. */
     public int port() {
         return server.actualPort();
+    }
+
+    /** Where an endpoint listens, once it is deployed. */
+    public int mllpPort(String endpoint) {
+        return mllpPorts.get(endpoint);
     }
 
     @Override
@@ -74,9 +86,11 @@ public final class GatewayVerticle extends VerticleBase {
         router.route("/v1/*").handler(new Bearer(authenticator));
         new MessagesApi(settings.organization(), journal, intake, service).mount(router);
         formats.add(new X12Format(settings.x12(), service));
+        Future<?> listening = Future.join(listen(formats, intake), feed(formats, journal, service, intake));
         courier.start();
         running.push(courier::stop);
-        return claims(journal, service, router)
+        return listening
+                .compose(all -> claims(journal, service, router))
                 .compose(watching -> serve(router))
                 .compose(serving ->
                         new AddressFile(settings.journal().directory()).write(vertx, settings.http(), port()));
@@ -89,6 +103,43 @@ public final class GatewayVerticle extends VerticleBase {
         Optional<ClaimFolder> folder = settings.x12().folder().map(path -> new ClaimFolder(desk, path));
         folder.ifPresent(watched -> running.push(watched::stop));
         return folder.map(ClaimFolder::start).orElseGet(Future::succeededFuture);
+    }
+
+    private Future<Void> listen(List<Format> formats, Intake intake) {
+        List<Future<?>> endpoints = new ArrayList<>();
+        settings.mllp().forEach((name, endpoint) -> {
+            Hl7Format format = new Hl7Format(vertx, name, endpoint, settings.organization(), platform.clock());
+            formats.add(format);
+            MllpServer mllp = new MllpServer(vertx, endpoint, format, intake);
+            endpoints.add(mllp.start().andThen(listening -> {
+                if (listening.succeeded()) {
+                    mllpPorts.put(name, listening.result());
+                    running.push(mllp::stop);
+                }
+            }));
+        });
+        return Future.join(endpoints).mapEmpty();
+    }
+
+    private Future<Void> feed(List<Format> formats, Journal journal, OwnService service, Intake intake) {
+        Feed.Surroundings around = new Feed.Surroundings(
+                vertx,
+                settings.organization(),
+                settings.auth().outbound().orElseThrow(),
+                platform.clock(),
+                service,
+                journal,
+                intake);
+        List<Future<?>> feeds = new ArrayList<>();
+        settings.feeds().forEach((name, own) -> {
+            Receiver receiver = new Receiver(vertx, name, own);
+            formats.add(receiver);
+            Feed feed = new Feed(around, own, receiver);
+            platform.health().observe("feed-" + name, feed::available);
+            running.push(feed::stop);
+            feeds.add(feed.start());
+        });
+        return Future.join(feeds).mapEmpty();
     }
 
     private Future<Void> serve(Router router) {

@@ -65,6 +65,7 @@ final class SecondCards {
                     .filter(other -> !other.card().equals(patient.card()) && isOurs(patient.card(), other.card()))
                     .filter(other -> !joined.of(patient.card()).contains(other.card())
                             && isCertain(patient.card(), other.card()))
+                    .filter(other -> !isAboutToLink(other.card(), patient))
                     .flatMap(other -> Stream.of(link(patient, other), link(other, patient)))
                     .filter(link ->
                             !entries.any(link.card(), PATIENT, link.entry().id()))
@@ -84,6 +85,17 @@ final class SecondCards {
                         .filter(FhirReference::mayLeadToAnotherCard)
                         .flatMap(other -> resources.find(PATIENT, other.id()).stream())
                 : Stream.empty();
+    }
+
+    /** Whoever merges two patients may send both links at once, and one of them is committed first. */
+    private boolean isAboutToLink(CardId card, Resource patient) {
+        String name = PATIENT + "/" + ResourceIndex.everywhere(patient.card(), PATIENT, patient.id());
+        return entries.proposed(card, true).stream()
+                .filter(entry -> entry.type().equals(PATIENT))
+                .anyMatch(entry -> FhirJson.read(entry.body().array())
+                        .path("link")
+                        .findValuesAsText("reference")
+                        .contains(name));
     }
 
     private boolean isOurs(CardId one, CardId other) {

@@ -2,6 +2,7 @@ package health.countersign.member.store;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,15 @@ public final class NamedChanges {
                 entry.card().value(),
                 entry.id(),
                 entry.type());
+    }
+
+    /** The latest changes of an organization, whatever became of them, the newest first. */
+    public List<ChangeId> latestOf(OrganizationId author, int limit) {
+        return session.list(
+                "SELECT change_id FROM proposals WHERE author = ? ORDER BY ord DESC LIMIT ?",
+                row -> new ChangeId(row.getString(1)),
+                author.value(),
+                limit);
     }
 
     /** The latest entries that wait for others, the newest first. */

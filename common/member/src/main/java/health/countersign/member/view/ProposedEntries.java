@@ -11,6 +11,7 @@ import health.countersign.member.store.Entries;
 import health.countersign.member.store.Session;
 import health.countersign.member.store.StoredProposal;
 import java.util.List;
+import java.util.Optional;
 
 /** What changes say, whatever became of them, as far as this organization may read it. */
 final class ProposedEntries {
@@ -33,6 +34,15 @@ final class ProposedEntries {
                                 instanceof Reading.Opened opened
                 ? opened.content().entries()
                 : kept;
+    }
+
+    /** Why its author made a change, if that can be read here. */
+    Optional<String> reason(StoredProposal proposal) {
+        return self.reads(proposal.header().section())
+                        && new ContentReader(self, session).read(proposal.header(), proposal.ciphertext())
+                                instanceof Reading.Opened opened
+                ? Optional.of(opened.content().reason())
+                : Optional.empty();
     }
 
     /** What is kept in clear of a change: all of it, once it is committed. */

@@ -37,6 +37,11 @@ public final class Trace {
     /** What is not committed stands in no index of numbers: so many entries are read. */
     private static final int MOST_READ = 10_000;
 
+    /** Reasons are encrypted: so many changes are opened. */
+    private static final int MOST_OPENED = 1_000;
+
+    private static final String MESSAGE = "Message ";
+
     private final MemberIdentity self;
     private final ProposalReport reports;
 
@@ -101,7 +106,25 @@ public final class Trace {
                     .map(Named::change)
                     .distinct()
                     .toList();
-            return new Found(found, open.size() < MOST_READ && ended.size() < MOST_READ);
+            boolean all = open.size() < MOST_READ && ended.size() < MOST_READ;
+            return found.isEmpty() ? fromMessages(all) : new Found(found, all);
+        }
+
+        /** The gateway gives its changes a reason that lists the control numbers of their message. */
+        private Found fromMessages(boolean all) {
+            List<ChangeId> own = changes.latestOf(self.id(), MOST_OPENED);
+            ProposedEntries proposed = new ProposedEntries(self, session);
+            List<ChangeId> found = own.stream()
+                    .filter(change -> new Proposals(session)
+                            .find(change)
+                            .flatMap(proposed::reason)
+                            .filter(reason -> reason.startsWith(MESSAGE))
+                            .filter(reason -> List.of(
+                                            reason.substring(MESSAGE.length()).split(", ", -1))
+                                    .contains(text))
+                            .isPresent())
+                    .toList();
+            return new Found(found, all && own.size() < MOST_OPENED);
         }
 
         private Stream<Resource> committed() {

@@ -9,7 +9,9 @@ import health.countersign.app.console.LogFile;
 import health.countersign.app.console.ShellLine;
 import health.countersign.app.consortium.Addresses;
 import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.GatewayFolder;
 import health.countersign.app.laptop.FirstAmendment;
+import health.countersign.app.laptop.Gateways;
 import health.countersign.app.laptop.Laptop;
 import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.app.laptop.LaptopSettings;
@@ -17,6 +19,9 @@ import health.countersign.member.founding.AgreementFile;
 import health.countersign.member.keys.Agreement;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -111,6 +116,20 @@ public final class UpCommand implements Callable<Integer> {
                     + "${FALLBACK-VALUE}). Other commands then need --dir DIR/consortium.")
     private Path cluster;
 
+    @Option(
+            names = "--gateway",
+            paramLabel = "ORGANIZATION",
+            description = "Organization that gets a gateway for HL7 v2 and X12; can be repeated. Default: the first "
+                    + "hospital and the billing office, on the ports from " + GatewayFolder.MLLP_PORT
+                    + " if they are free.")
+    private List<String> withGateway = new ArrayList<>();
+
+    @Option(
+            names = "--gateway-settings",
+            paramLabel = "FILE",
+            description = "YAML file with settings for all gateways, such as mllp.hl7v2.time-zone.")
+    private Path gatewaySettings;
+
     @Override
     public Integer call() throws Exception {
         Console console = Console.of(spec);
@@ -134,8 +153,15 @@ public final class UpCommand implements Callable<Integer> {
         ConsortiumFiles files = directory.files();
         LogFile.to(files.log(), parent.verbose());
         Runnable amending = amending(console, files);
-        try (Laptop laptop = Starting.start(console, new LaptopSettings(files, ports(), founders), amending)) {
+        Gateways gateways = gateways(files);
+        Runnable last = () -> {
+            amending.run();
+            gateways.start(withGateway);
+        };
+        try (Laptop laptop = Starting.start(console, new LaptopSettings(files, ports(), founders), last);
+                gateways) {
             Welcome.lines(laptop).forEach(console::line);
+            gateways.lines().forEach(console::line);
             stop.await();
             console.note("stopping");
         }
@@ -145,15 +171,18 @@ public final class UpCommand implements Callable<Integer> {
         ConsortiumFiles files = cluster == null ? directory.files() : ofCluster();
         LogFile.to(files.log(), parent.verbose());
         Runnable amending = amending(console, files);
-        try (SeparatePrograms programs = new SeparatePrograms(console, files, copies())) {
+        try (SeparatePrograms programs = new SeparatePrograms(console, files, copies());
+                Gateways gateways = gateways(files)) {
             if (cluster == null) {
                 programs.start(founders, ports());
             } else {
                 programs.start(ClusterCommand.find(cluster), founders, ports());
             }
             amending.run();
+            gateways.start(withGateway);
             programs.lines().forEach(console::line);
             Welcome.lines(files, Addresses.read(files.addresses())).forEach(console::line);
+            gateways.lines().forEach(console::line);
             stop.await();
             console.note("stopping");
         }
@@ -182,6 +211,10 @@ public final class UpCommand implements Callable<Integer> {
                     null);
         }
         return new ConsortiumFiles(cluster.resolve("consortium"));
+    }
+
+    private Gateways gateways(ConsortiumFiles files) {
+        return new Gateways(files, !freePorts && port == LaptopPorts.DASHBOARD, Optional.ofNullable(gatewaySettings));
     }
 
     private Copies copies() {

@@ -11,13 +11,14 @@ public enum AnyProgram {
     INSURANCE,
     VALIDATOR,
     NOTIFICATION,
+    GATEWAY,
     BROKER,
     LEDGER;
 
     /** Starts it; it runs until the process is told to stop. */
     public void start(String... arguments) {
         switch (this) {
-            case MEDICAL, BILLING, INSURANCE, VALIDATOR, NOTIFICATION ->
+            case MEDICAL, BILLING, INSURANCE, VALIDATOR, NOTIFICATION, GATEWAY ->
                 RunnableProgram.valueOf(name()).start(arguments);
             case BROKER ->
                 Launcher.run(

@@ -23,6 +23,7 @@ import picocli.CommandLine.Command;
             JoinCommand.class,
             UnlockCommand.class,
             ConsortiumStatusCommand.class,
+            AddGatewayCommand.class,
             InitCommand.class
         })
 public final class ConsortiumCommand extends CommandGroup {}

@@ -41,6 +41,7 @@ public record SettingsFile(Path file, JsonNode tree) {
 
     private static List<SettingsFile> in(Path folder) {
         return Stream.of(RunnableProgram.values())
+                .filter(program -> program != RunnableProgram.GATEWAY) // it takes no part in the consortium
                 .map(program -> folder.resolve(program + ".yaml"))
                 .filter(Files::exists)
                 .map(SettingsFile::read)

@@ -38,6 +38,7 @@ public final class Courier {
     private final DeliverySettings settings;
     private final Map<String, Future<Void>> underWay = new HashMap<>();
     private final Map<State, AtomicLong> counts = new HashMap<>();
+    private final Map<String, Integer> byFormat = new HashMap<>();
     private final List<Long> timers = new ArrayList<>();
     private boolean looking;
     private boolean lookAgain;
@@ -94,13 +95,13 @@ public final class Courier {
             lookAgain = false;
             // What ends while the journal is asked may be in its answer still.
             Set<String> busy = Set.copyOf(underWay.keySet());
-            journal.due(settings.parallel()).onComplete(due -> {
+            journal.due(full(), settings.parallel()).onComplete(due -> {
                 if (due.succeeded() && !stopped) {
                     due.result().stream()
                             .filter(message -> !busy.contains(message.id()) && !underWay.containsKey(message.id()))
                             .limit(Math.max(0, settings.parallel() - underWay.size()))
                             .toList()
-                            .forEach(message -> alone(message.id(), () -> deliver(message.id())));
+                            .forEach(this::begin);
                 }
                 looking = false;
                 if (lookAgain) {
@@ -108,6 +109,25 @@ public final class Courier {
                 }
             });
         }
+    }
+
+    private void begin(Message message) {
+        if (full().contains(message.format())) {
+            lookAgain = true;
+            return;
+        }
+        byFormat.merge(message.format(), 1, Integer::sum);
+        alone(
+                message.id(),
+                () -> deliver(message.id()).andThen(ended -> byFormat.merge(message.format(), -1, Integer::sum)));
+    }
+
+    /** The formats that take no more at the moment. */
+    private List<String> full() {
+        return formats.stream()
+                .filter(format -> byFormat.getOrDefault(format.name(), 0) >= format.atOnce())
+                .map(Format::name)
+                .toList();
     }
 
     /** Does something with a message when no try of it is under way, and begins none meanwhile. */

@@ -12,6 +12,11 @@ public interface Format {
     /** The media type of its messages and answers. */
     String mediaType();
 
+    /** How many of its messages may be under way at once, within the gateway's own limit. */
+    default int atOnce() {
+        return Integer.MAX_VALUE;
+    }
+
     /**
      * Reads what a sender sent, or somebody corrected. Runs on a worker thread, asks nobody and never throws: what is
      * wrong is in the answer, and in the {@link Arrival#rejection} of what is kept all the same.

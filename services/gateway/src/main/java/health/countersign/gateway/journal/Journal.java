@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The messages that the gateway has taken, encrypted, in the order of their arrival. What a future says is done is on
@@ -99,12 +100,13 @@ public final class Journal {
     }
 
     /** Messages whose turn it is: their pause is over, and no earlier one about the same patient is open. */
-    public Future<List<Message>> due(int most) {
+    public Future<List<Message>> due(List<String> exceptFormats, int most) {
+        String condition =
+                "state IN ('queued', 'waiting') AND due <= ?" + " AND format <> ?".repeat(exceptFormats.size())
+                        + " AND NOT EXISTS (" + EARLIER + "messages.place) ORDER BY due, place LIMIT " + most;
         return run(() -> messages.where(
-                "state IN ('queued', 'waiting') AND due <= ? AND NOT EXISTS (" + EARLIER
-                        + "messages.place) ORDER BY due, place LIMIT ?",
-                clock.millis(),
-                most));
+                condition,
+                Stream.concat(Stream.of(clock.millis()), exceptFormats.stream()).toArray()));
     }
 
     /** The oldest message for which this one waits. */

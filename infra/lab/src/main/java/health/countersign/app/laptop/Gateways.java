@@ -1,0 +1,171 @@
+package health.countersign.app.laptop;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.consortium.Addresses;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.GatewayFolder;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Role;
+import health.countersign.gateway.GatewaySettings;
+import health.countersign.gateway.GatewayVerticle;
+import health.countersign.ledger.ConsortiumFile;
+import health.countersign.ledger.Ed25519;
+import health.countersign.platform.Platform;
+import health.countersign.platform.operations.Health;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.platform.settings.Settings;
+import health.countersign.platform.settings.SettingsException;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Gateways in this JVM for a consortium that runs on this machine. Blocks: not for event loops. */
+public final class Gateways implements AutoCloseable {
+    private static final YAMLMapper YAML = new YAMLMapper();
+    private static final Role BILLING = new Role("billing");
+
+    private final ConsortiumFiles files;
+    private final boolean usualPorts;
+    private final JsonNode more;
+    private final Map<OrganizationId, GatewayVerticle> running = new LinkedHashMap<>();
+    private Vertx vertx;
+
+    /**
+     * Starts nothing yet.
+     *
+     * @param usualPorts whether to take those, as far as they are free; else any
+     * @param settings file of settings that count instead of the usual ones, at each gateway
+     */
+    public Gateways(ConsortiumFiles files, boolean usualPorts, Optional<Path> settings) {
+        this.files = files;
+        this.usualPorts = usualPorts;
+        this.more = settings.map(Gateways::read).orElseGet(YAML::createObjectNode);
+    }
+
+    private static JsonNode read(Path file) {
+        try {
+            if (YAML.readTree(file.toFile()) instanceof ObjectNode settings) {
+                return settings;
+            }
+            throw CommandFailure.usage(file + " must have settings, as keys and values");
+        } catch (IOException unreadable) {
+            throw CommandFailure.usage(file + " cannot be read as YAML");
+        }
+    }
+
+    /** Starts one for each of these organizations; without any, for the first hospital and the first billing office. */
+    public void start(List<String> wanted) {
+        try {
+            Addresses addresses = Addresses.read(files.addresses());
+            List<Organization> members = ConsortiumFile.read(files.consortium(), Ed25519.preferred())
+                    .document()
+                    .organizations();
+            List<Future<String>> started = new ArrayList<>();
+            vertx = Vertx.vertx();
+            for (String name : wanted.isEmpty()
+                    ? usual(members)
+                    : wanted.stream().distinct().toList()) {
+                Organization member = members.stream()
+                        .filter(each -> each.id().value().equals(name))
+                        .findFirst()
+                        .orElseThrow(() -> CommandFailure.usage(name + " is no founder of this consortium"));
+                running.put(member.id(), gateway(member, addresses));
+                started.add(vertx.deployVerticle(running.get(member.id())));
+            }
+            Future.join(started)
+                    .recover(failure -> Future.failedFuture(
+                            CommandFailure.unreachable("could not start a gateway: " + failure.getMessage(), failure)))
+                    .await();
+        } catch (SettingsException wrong) {
+            throw CommandFailure.usage("the settings of the gateways: " + wrong.getMessage());
+        } catch (IOException unreadable) {
+            throw CommandFailure.unreachable("could not start a gateway: " + unreadable.getMessage(), unreadable);
+        }
+    }
+
+    private static List<String> usual(List<Organization> members) {
+        Optional<Organization> hospital = members.stream()
+                .filter(member -> member.roles().contains(new Role("medical")))
+                .min(Comparator.comparing(member -> !member.id().value().startsWith("hospital")));
+        Optional<Organization> office = members.stream()
+                .filter(member -> member.roles().contains(BILLING))
+                .findFirst();
+        return Stream.of(hospital, office)
+                .flatMap(Optional::stream)
+                .map(member -> member.id().value())
+                .distinct()
+                .toList();
+    }
+
+    private GatewayVerticle gateway(Organization member, Addresses addresses) throws IOException {
+        ObjectNode tree = new GatewayFolder(files, member.id())
+                .onThisMachine(addresses, member.roles().contains(BILLING));
+        tree.withObject("/http").put("port", port(GatewayFolder.HTTP_PORT + running.size()));
+        tree.withObject("/mllp/" + GatewayFolder.ENDPOINT).put("port", port(GatewayFolder.MLLP_PORT + running.size()));
+        JsonNode merged = YAML.readerForUpdating(tree).readValue(more);
+        Map<String, Object> values = YAML.convertValue(merged, new TypeReference<>() {});
+        GatewaySettings settings =
+                Settings.read(GatewaySettings.class, files.organization(member.id()), values, Map.of());
+        SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+        return new GatewayVerticle(settings, new Platform(WallClock.system(), metrics, new Health(metrics)));
+    }
+
+    /** A port that is in use keeps no consortium from starting. */
+    private int port(int usual) {
+        if (!usualPorts) {
+            return 0;
+        }
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), usual));
+            return usual;
+        } catch (IOException inUse) {
+            return 0;
+        }
+    }
+
+    public URI api(OrganizationId organization) {
+        return URI.create("http://127.0.0.1:" + running.get(organization).port());
+    }
+
+    public int mllpPort(OrganizationId organization) {
+        return running.get(organization).mllpPort(GatewayFolder.ENDPOINT);
+    }
+
+    /** Where they listen, for people. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        running.keySet()
+                .forEach(id -> lines.add("  %-16s 127.0.0.1:%d  %s/v1/messages".formatted(id, mllpPort(id), api(id))));
+        if (!lines.isEmpty()) {
+            lines.add(0, "Send HL7 v2 over MLLP, and see what waits or was refused:");
+            lines.add("");
+        }
+        return lines;
+    }
+
+    @Override
+    public void close() {
+        if (vertx != null) {
+            vertx.close().await();
+        }
+    }
+}

@@ -1,0 +1,192 @@
+package health.countersign.app.laptop;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.LocalTokens;
+import health.countersign.domain.OrganizationId;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.hl7v2.wire.Frames;
+import health.countersign.member.keys.Agreement;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetSocket;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Messages that one hospital's gateway takes, as another hospital and its old ward system get them. */
+@Tag("campaign")
+class Hl7v2IT {
+    private static final OrganizationId SENDER = new OrganizationId("hospital-a");
+    private static final OrganizationId OTHER = new OrganizationId("hospital-b");
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final String ORDER = "OBR|1|P1|F1|24323-8^Panel^LN|||20261222073000";
+    private static final HttpClient CLIENT = HttpClient.newHttpClient();
+    private static final List<String> AT_THE_WARD = new CopyOnWriteArrayList<>();
+
+    private static Vertx vertx;
+    private static Laptop laptop;
+    private static Gateways gateways;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        vertx = Vertx.vertx();
+        int ward = vertx.createNetServer()
+                .connectHandler(Hl7v2IT::answer)
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+        ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
+        laptop = Laptop.start(
+                new LaptopSettings(files, LaptopPorts.free(), Agreement.laptop().withLanes(1)), (part, millis) -> {});
+        Path feed = Files.writeString(
+                directory.resolve("feed.yaml"),
+                "feeds: {ward: {host: 127.0.0.1, port: %d, events: '%s', audience: countersign}}"
+                        .formatted(ward, laptop.addresses().notification()));
+        gateways = new Gateways(files, false, Optional.of(feed));
+        gateways.start(List.of(SENDER.value(), OTHER.value()));
+    }
+
+    private static void answer(NetSocket socket) {
+        Frames frames = new Frames(1_000_000);
+        socket.handler(bytes -> frames.read(bytes).forEach(frame -> {
+            String message = frame.content().toString(UTF_8);
+            AT_THE_WARD.add(message);
+            socket.write(Frames.around(
+                    Buffer.buffer("MSH|^~\\&|||||||ACK|1|P|2.5.1\rMSA|AA|" + message.split("\\|", -1)[9])));
+        }));
+    }
+
+    @AfterAll
+    static void stop() {
+        if (gateways != null) {
+            gateways.close();
+        }
+        if (laptop != null) {
+            laptop.close();
+        }
+        vertx.close().await();
+    }
+
+    @Test
+    void aCorrectedResultIsOneEntryAtAnotherHospitalAndReachesItsWard() throws Exception {
+        send("R1", "ORU^R01", "1", ORDER, "OBX|1|NM|2823-3^Potassium^LN||6.90|mmol/L|||||F");
+        send("R2", "ORU^R01", "1", ORDER, "OBX|1|NM|2823-3^Potassium^LN||4.90|mmol/L|||||C");
+
+        eventually(() -> assertThat(found("1", "Observation")).singleElement().satisfies(result -> {
+            assertThat(result.path("status").asText()).isEqualTo("corrected");
+            assertThat(result.at("/valueQuantity/value").decimalValue()).isEqualTo(new BigDecimal("4.90"));
+        }));
+        eventually(() -> assertThat(AT_THE_WARD)
+                .anyMatch(message ->
+                        message.matches("(?s).*\\|hospital-a\\|.*ORU.*PID\\|1\\|\\|1\\^.*\\|4\\.90\\|mmol/L\\|+C.*")));
+        for (URI api : List.of(laptop.addresses().services().get(SENDER), gateways.api(SENDER))) {
+            eventually(() -> assertThat(get(api, SENDER, "/v1/trace/R2")
+                            .at("/changes/0/state")
+                            .asText())
+                    .isEqualTo("committed"));
+        }
+        assertThat(get(gateways.api(SENDER), SENDER, "/v1/messages?state=queued,waiting,delivered")
+                        .findValuesAsText("format"))
+                .containsOnly("hl7v2");
+    }
+
+    @Test
+    void visitsOrdersAppointmentsAndLettersAreFoundAgainByTheirNumbers() throws Exception {
+        String visit = "PV1|1|I" + "|".repeat(17) + "V7";
+        String letter = "TXA|1|DS" + "|".repeat(10) + "D1|||||";
+        send("V1", "ADT^A01", "2", visit, "NK1|1|Weber^Max|SPO", "DG1|1||J18.9^Pneumonia^I10", "AL1|1|DA|^Penicillin");
+        send("V2", "ORM^O01", "2", visit, "ORC|NW|P1", ORDER);
+        send("V3", "ORM^O01", "2", "ORC|CA||F1");
+        send("V4", "SIU^S12", "2", "SCH|A1|B1|||||||30|min|^^^202701041000");
+        send("V5", "SIU^S15", "2", "SCH||B1");
+        send("V6", "MDM^T02", "2", visit, letter + "IP", "OBX|1|TX|||Draft");
+        send("V7", "MDM^T02", "2", visit, letter + "AU", "OBX|1|TX|||Dear colleague");
+        send("V8", "ADT^A03", "2", visit, "DG1|1||J18.9^Pneumonia^I10");
+
+        eventually(() -> assertThat(all("2", "Encounter", "status")).containsExactly("finished"));
+        assertThat(all("2", "ServiceRequest", "status")).containsExactly("revoked");
+        assertThat(all("2", "Appointment", "status")).containsExactly("cancelled");
+        assertThat(all("2", "DocumentReference", "docStatus")).containsExactly("final");
+        assertThat(found("2", "Condition")).hasSize(1);
+        eventually(() -> assertThat(String.join("", AT_THE_WARD)).containsSubsequence("ADT^A01", "MDM^T02", "ADT^A03"));
+    }
+
+    @Test
+    void mergedPatientsAreReadAsOneUntilTheyAreUnlinked() throws Exception {
+        send("M1", "ORU^R01", "4", ORDER, "OBX|1|NM|K||4||||||F");
+        send("M2", "ADT^A40", "3", "MRG|4^^^&2.999.1&ISO^MR");
+
+        eventually(() -> assertThat(found("3", "Observation")).hasSize(1));
+        assertThat(found("3", "Patient")).hasSize(2);
+
+        send("M3", "ADT^A37", "3", "PID|2||4^^^&2.999.1&ISO^MR");
+
+        eventually(() -> assertThat(found("3", "Observation")).isEmpty());
+    }
+
+    private static void send(String control, String type, String patient, String... segments) throws IOException {
+        String message =
+                "MSH|^~\\&|LAB|A|||20261222083000||%s|%s|P|2.5.1\rPID|1||%s^^^&2.999.1&ISO^MR||Weber^Ann||19800203\r%s"
+                        .formatted(type, control, patient, String.join("\r", segments));
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), gateways.mllpPort(SENDER))) {
+            socket.setSoTimeout((int) PATIENCE.toMillis());
+            socket.getOutputStream().write(Frames.around(Buffer.buffer(message)).getBytes());
+            byte[] answer = new byte[4_096];
+            assertThat(new String(answer, 0, socket.getInputStream().read(answer), UTF_8))
+                    .contains("MSA|AA|" + control);
+        }
+    }
+
+    private static void eventually(org.awaitility.core.ThrowingRunnable assertion) {
+        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(300)).untilAsserted(assertion);
+    }
+
+    private static List<String> all(String number, String type, String field) throws Exception {
+        return found(number, type).stream()
+                .map(resource -> resource.path(field).asText())
+                .toList();
+    }
+
+    /** At the other hospital. */
+    private static List<JsonNode> found(String number, String type) throws Exception {
+        URI api = laptop.addresses().services().get(OTHER);
+        String patient = get(api, OTHER, "/fhir/Patient?identifier=" + number)
+                .at("/entry/0/resource/id")
+                .asText("nobody");
+        return get(api, OTHER, "/fhir/Patient/" + patient + "/$everything").findValues("resource").stream()
+                .filter(resource -> resource.path("resourceType").asText().equals(type))
+                .toList();
+    }
+
+    private static JsonNode get(URI api, OrganizationId organization, String path) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(api.resolve(path))
+                .header(
+                        "authorization",
+                        "Bearer " + LocalTokens.of(laptop.files()).token(organization, "test", Set.of("cards:read")))
+                .build();
+        return FhirServer.JSON.readTree(
+                CLIENT.send(request, HttpResponse.BodyHandlers.ofString()).body());
+    }
+}

@@ -1,0 +1,123 @@
+package health.countersign.app.consortium;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.domain.OrganizationId;
+import health.countersign.platform.auth.LocalIssuer;
+import health.countersign.platform.operations.WallClock;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What an organization's folder has for its gateway: settings, the journal and its key, and a key for tokens. */
+public final class GatewayFolder {
+    /** HL7's registered port. */
+    public static final int MLLP_PORT = 2575;
+
+    public static final int HTTP_PORT = 8575;
+
+    /** The name of the one endpoint that is made. */
+    public static final String ENDPOINT = "hl7v2";
+
+    private static final int MANAGEMENT_PORT = 9575;
+    private static final YAMLMapper YAML = YAMLMapper.builder()
+            .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+            .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+            .build();
+
+    private final ConsortiumFiles files;
+    private final OrganizationId organization;
+    private final Path folder;
+
+    public GatewayFolder(ConsortiumFiles files, OrganizationId organization) {
+        this.files = files;
+        this.organization = organization;
+        this.folder = files.organization(organization);
+    }
+
+    public Path settings() {
+        return folder.resolve("gateway.yaml");
+    }
+
+    /**
+     * Writes the gateway's settings, unless they are there, and lets the organization's service take its tokens.
+     *
+     * @param address of that service; without it, its port on this machine
+     * @return the service's settings
+     */
+    public Path add(Optional<URI> address) throws IOException {
+        Path file = Stream.of("medical.yaml", "billing.yaml", "insurance.yaml")
+                .map(folder::resolve)
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow(() -> CommandFailure.usage("there are no settings of a service in " + folder));
+        ObjectNode service = (ObjectNode) YAML.readTree(file.toFile());
+        ObjectNode issuers = service.withObject("/auth/issuers");
+        String issuer = organization + "-gateway";
+        String keySet = "jwks-" + issuer + ".json";
+        URI own = address.orElse(
+                URI.create("http://127.0.0.1:" + service.at("/http/port").asInt()));
+        ObjectNode gateway = tree(
+                own,
+                file.endsWith("billing.yaml"),
+                service.at("/auth/audience").asText(),
+                issuer,
+                "gateway/tokens.key");
+        LocalIssuer.at(folder.resolve("gateway/tokens.key"), issuer, WallClock.system())
+                .publish(folder.resolve(keySet));
+        issuers.properties().stream()
+                .filter(known -> !known.getKey().matches(".*-(service|gateway)"))
+                .forEach(people -> gateway.withObject("/auth/issuers").set(people.getKey(), people.getValue()));
+        if (Files.notExists(settings())) {
+            YAML.writeValue(settings().toFile(), gateway);
+        }
+        if (!issuers.has(issuer)) {
+            issuers.putObject(issuer)
+                    .put("issuer", issuer)
+                    .put("jwks", keySet)
+                    .put("organization", organization.value());
+            YAML.writeValue(file.toFile(), service);
+        }
+        return file;
+    }
+
+    /** Settings for a gateway beside a consortium that runs on this machine: it uses this machine's issuer. */
+    public ObjectNode onThisMachine(Addresses addresses, boolean bills) throws IOException {
+        ObjectNode gateway = tree(
+                addresses.services().get(organization),
+                bills,
+                addresses.audiences().service(organization),
+                LocalTokens.ISSUER,
+                files.issuerKey().toString());
+        gateway.withObject("/auth/issuers/local")
+                .put("issuer", LocalTokens.ISSUER)
+                .put("jwks", files.issuerKeys().toString());
+        return gateway;
+    }
+
+    private ObjectNode tree(URI service, boolean bills, String audience, String issuer, String key) throws IOException {
+        RandomSecret.in(folder.resolve("gateway/journal.key"));
+        ObjectNode tree = YAML.createObjectNode()
+                .put("organization", organization.value())
+                .put("service", service.toString());
+        tree.putObject("management").put("port", MANAGEMENT_PORT);
+        tree.putObject("http").put("port", HTTP_PORT);
+        tree.putObject("journal").put("directory", "gateway").put("key-file", "gateway/journal.key");
+        tree.withObject("/mllp/" + ENDPOINT)
+                .put("port", MLLP_PORT)
+                .put("role", bills ? "billing" : "medical")
+                .put("time-zone", ZoneId.systemDefault().getId());
+        ObjectNode outbound = tree.putObject("auth")
+                .put("audience", audience)
+                .putObject("outbound")
+                .put("audience", audience);
+        outbound.putObject("local").put("issuer", issuer).put("key", key);
+        return tree;
+    }
+}

@@ -1,0 +1,67 @@
+package health.countersign.app.consortium;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.domain.OrganizationId;
+import health.countersign.gateway.GatewaySettings;
+import health.countersign.gateway.hl7v2.EndpointSettings;
+import health.countersign.member.MemberSettings;
+import health.countersign.member.keys.Agreement;
+import health.countersign.platform.auth.Authenticator;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.LocalIssuer;
+import health.countersign.platform.auth.OutboundSettings;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.platform.settings.Settings;
+import io.vertx.core.Vertx;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GatewayFolderTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void theServiceTakesTheTokensOfItsGatewayAndWhatIsThereStays() throws Exception {
+        ConsortiumFiles files = new ConsortiumFiles(directory);
+        Backbone.LedgerAddress ledger =
+                new Backbone.LedgerAddress(URI.create("http://node:9984"), URI.create("ws://node:9985"));
+        ConsortiumFolder.make(files, Agreement.laptop())
+                .write(new Backbone.Plain(List.of("k:9092"), List.of(ledger)), ProgramPorts.from(ProgramPorts.USUAL));
+        GatewayFolder folder = new GatewayFolder(files, new OrganizationId("billing-office"));
+
+        folder.add(Optional.empty());
+        Path file = folder.add(Optional.of(URI.create("http://elsewhere")));
+
+        GatewaySettings gateway = Settings.read(GatewaySettings.class, Optional.of(folder.settings()), Map.of());
+        MemberSettings service = Settings.read(MemberSettings.class, Optional.of(file), Map.of());
+        OutboundSettings.Local tokens =
+                gateway.auth().outbound().orElseThrow().local().orElseThrow();
+        String token = LocalIssuer.at(tokens.key(), tokens.issuer(), WallClock.system())
+                .issue(
+                        gateway.auth().outbound().orElseThrow().audience().orElseThrow(),
+                        gateway.organization(),
+                        "gateway",
+                        Set.of());
+        Vertx vertx = Vertx.vertx();
+        try {
+            Caller caller = Authenticator.open(vertx, service.auth(), WallClock.system())
+                    .compose(open -> open.authenticate(token))
+                    .await();
+            assertThat(caller.organization()).isEqualTo(service.organization());
+        } finally {
+            vertx.close().await();
+        }
+        assertThat(gateway.service())
+                .hasHost("127.0.0.1")
+                .hasPort(service.http().port());
+        assertThat(gateway.auth().issuers()).containsOnlyKeys("local");
+        assertThat(gateway.mllp().get(GatewayFolder.ENDPOINT).role()).isEqualTo(EndpointSettings.Role.BILLING);
+    }
+}

@@ -1,0 +1,70 @@
+package health.countersign.gateway.hl7v2;
+
+import health.countersign.platform.settings.Default;
+import java.net.URI;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One port for HL7 v2 over MLLP, and what its senders' messages do not say themselves.
+ *
+ * @param port 0 takes a free one
+ * @param role whether the organization writes patients and their care, or charges
+ * @param timeZone of times without an offset, where MSH-7 has none either
+ * @param charset of messages that name none in MSH-18 and are not UTF-8
+ * @param systems FHIR's system for each name of an assigning authority or of a local coding system
+ * @param maxBytes of one frame
+ * @param certificate PEM chain; with it and {@code key} the port speaks TLS
+ * @param clientCa PEM certificates; with them a sender must show a certificate that one of them has signed
+ */
+public record EndpointSettings(
+        @Default("127.0.0.1") String host,
+        @Default("2575") int port,
+        @Default("medical") Role role,
+        @Default("UTC") String timeZone,
+        @Default("windows-1252") String charset,
+        Map<String, URI> systems,
+        @Default("10000000") int maxBytes,
+        Optional<Path> certificate,
+        Optional<Path> key,
+        Optional<Path> clientCa) {
+
+    /** What the organization writes. */
+    public enum Role {
+        MEDICAL,
+        BILLING
+    }
+
+    public EndpointSettings {
+        systems = Map.copyOf(systems);
+        require(port >= 0 && port <= 65_535, "'port' must be between 0 and 65535");
+        require(maxBytes >= 1_000 && maxBytes <= 50_000_000, "'max-bytes' must be between 1000 and 50000000");
+        require(isZone(timeZone), "'time-zone' must be a zone such as Europe/Berlin");
+        require(
+                charset.matches("\\w[\\w.:+-]*") && Charset.isSupported(charset),
+                "'charset' must be a character set such as windows-1252");
+        require(
+                systems.values().stream().allMatch(URI::isAbsolute),
+                "'systems' must be absolute URIs such as urn:oid:2.999.1.9");
+        require(certificate.isPresent() == key.isPresent(), "needs 'certificate' and 'key' together");
+        require(clientCa.isEmpty() || certificate.isPresent(), "needs 'certificate' and 'key' for 'client-ca'");
+    }
+
+    private static boolean isZone(String name) {
+        try {
+            return !ZoneId.of(name).getId().isEmpty();
+        } catch (DateTimeException unknown) {
+            return false;
+        }
+    }
+
+    private static void require(boolean condition, String sentence) {
+        if (!condition) {
+            throw new IllegalArgumentException(sentence);
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package health.countersign.gateway.hl7v2;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import health.countersign.domain.OrganizationId;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.delivery.Format;
+import health.countersign.gateway.delivery.Outcome;
+import health.countersign.gateway.delivery.Reading;
+import health.countersign.gateway.hl7v2.map.Dialect;
+import health.countersign.gateway.hl7v2.map.Subject;
+import health.countersign.gateway.hl7v2.map.Translation;
+import health.countersign.gateway.hl7v2.wire.Acknowledgment;
+import health.countersign.gateway.hl7v2.wire.Batch;
+import health.countersign.gateway.hl7v2.wire.Finding;
+import health.countersign.gateway.hl7v2.wire.Hl7Message;
+import health.countersign.gateway.hl7v2.wire.UnusableException;
+import health.countersign.gateway.journal.Arrival;
+import health.countersign.gateway.journal.Message;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.nio.charset.Charset;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** HL7 v2 as one endpoint reads it. */
+public final class Hl7Format implements Format {
+    private static final int MOST_IN_A_BATCH = 10_000;
+    private static final int ID_DIGITS = 20;
+    private static final int LONGEST_NAME = 200;
+    private static final Logger LOG = LoggerFactory.getLogger(Hl7Format.class);
+
+    private final Vertx vertx;
+    private final String name;
+    private final Charset charset;
+    private final Dialect dialect;
+    private final InstantSource clock;
+
+    /** A message as it is kept, and as it is answered. */
+    private record Judged(Arrival arrival, Acknowledgment answer) {}
+
+    /** @param name the endpoint's */
+    public Hl7Format(
+            Vertx vertx, String name, EndpointSettings settings, OrganizationId organization, InstantSource clock) {
+        this.vertx = vertx;
+        this.name = name;
+        this.charset = Charset.forName(settings.charset());
+        this.dialect = new Dialect(
+                ZoneId.of(settings.timeZone()),
+                settings.systems(),
+                organization.value(),
+                settings.role() == EndpointSettings.Role.BILLING);
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public String mediaType() {
+        return "x-application/hl7-v2+er7";
+    }
+
+    @Override
+    public Reading read(Buffer sent) {
+        Batch batch = Batch.of(sent);
+        if (batch.messages().size() > MOST_IN_A_BATCH) {
+            return new Reading(
+                    List.of(), kept -> notKept(sent, "A batch may have at most " + MOST_IN_A_BATCH + " messages."));
+        }
+        List<Judged> all = batch.messages().stream().map(this::judge).toList();
+        return new Reading(all.stream().map(Judged::arrival).toList(), kept -> {
+            List<Buffer> answers = IntStream.range(0, all.size())
+                    .mapToObj(i -> answer(all.get(i).answer(), kept.get(i), all.size()))
+                    .toList();
+            return batch.wrapped()
+                    ? Acknowledgment.batch(
+                            answers,
+                            kept.isEmpty() ? clock.instant() : kept.get(0).received())
+                    : answers.get(0);
+        });
+    }
+
+    private static Buffer answer(Acknowledgment answer, Message kept, int share) {
+        return answer.bytes(kept.id().substring(0, ID_DIGITS), kept.received(), share);
+    }
+
+    /** The answer AR to a frame of which nothing is kept; of a batch it names the first message. */
+    Buffer notKept(Buffer sent, String why) {
+        Buffer beginning = sent.getBuffer(0, Math.min(sent.length(), 8_192));
+        String header = beginning
+                .toString(ISO_8859_1)
+                .lines()
+                .filter(line -> line.contains("MSH"))
+                .findFirst()
+                .orElse("");
+        Finding finding = new Finding(Finding.Code.INTERNAL, "", why);
+        return new Acknowledgment(
+                        Hl7Message.read(header.getBytes(ISO_8859_1), charset), Optional.of(finding), List.of())
+                .bytes(UUID.randomUUID().toString().replace("-", "").substring(0, ID_DIGITS), clock.instant(), 1);
+    }
+
+    private Judged judge(Buffer content) {
+        Hl7Message message = Hl7Message.read(content.getBytes(), charset);
+        try {
+            Translation translation = Translation.of(message, dialect);
+            Set<String> patients = translation.subjects().stream()
+                    .flatMap(subject -> Stream.concat(Stream.of(subject), subject.former().stream()))
+                    .flatMap(subject -> subject.numbers().stream())
+                    .map(number -> number.path("system").asText() + "|"
+                            + number.path("value").asText())
+                    .collect(Collectors.toSet());
+            return judged(content, new Acknowledgment(message, Optional.empty(), translation.warnings()), patients);
+        } catch (UnusableException unusable) {
+            return judged(content, new Acknowledgment(message, Optional.of(unusable.finding()), List.of()), Set.of());
+        } catch (RuntimeException fault) { // the sender gets an answer, and the message is kept for whoever mends this
+            LOG.atError()
+                    .addKeyValue("failure", fault.getClass().getName())
+                    .addKeyValue("at", Stream.of(fault.getStackTrace()).limit(5).toList())
+                    .log("failed to read a message");
+            Finding finding =
+                    new Finding(Finding.Code.INTERNAL, "", "The gateway failed on this message, and has kept it.");
+            return judged(content, new Acknowledgment(message, Optional.of(finding), List.of()), Set.of());
+        }
+    }
+
+    private static Judged judged(Buffer content, Acknowledgment answer, Set<String> patients) {
+        Hl7Message message = answer.message();
+        String type = (message.code() + "^" + message.event()).replaceAll("\\^$", "");
+        List<String> numbers = Stream.of(message.controlId())
+                .filter(id -> !id.isEmpty() && id.length() <= LONGEST_NAME)
+                .toList();
+        return new Judged(
+                new Arrival(
+                        content,
+                        type.matches("\\w{3}(\\^\\w{3})?") ? type : "",
+                        numbers,
+                        patients,
+                        answer.error().map(Finding::sentence)),
+                answer);
+    }
+
+    @Override
+    public Future<Outcome> deliver(Message message, Buffer content, FhirServer fhir) {
+        return vertx.executeBlocking(() -> Translation.of(Hl7Message.read(content.getBytes(), charset), dialect), false)
+                .compose(translation -> {
+                    Future<Outcome> done = Future.succeededFuture(Outcome.delivered(List.of()));
+                    for (Subject subject : translation.subjects()) {
+                        done = done.compose(outcome -> outcome.then(() -> deliver(subject, fhir)));
+                    }
+                    return done;
+                })
+                .recover(failure -> failure instanceof UnusableException unusable
+                        ? Future.succeededFuture(
+                                Outcome.refused(unusable.finding().sentence()))
+                        : Future.failedFuture(failure));
+    }
+
+    private Future<Outcome> deliver(Subject subject, FhirServer fhir) {
+        return subject.former()
+                .map(former -> new MergeDelivery(fhir, subject, former, dialect.organization()).run())
+                .orElseGet(() -> new PatientDelivery(fhir, subject, dialect.organization()).run());
+    }
+}

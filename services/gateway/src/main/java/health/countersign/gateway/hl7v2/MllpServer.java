@@ -1,0 +1,154 @@
+package health.countersign.gateway.hl7v2;
+
+import health.countersign.gateway.delivery.Intake;
+import health.countersign.gateway.hl7v2.wire.Frames;
+import health.countersign.gateway.hl7v2.wire.Frames.Frame;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.ClientAuth;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves one endpoint: each frame of a connection gets one answer, in order and in one write. Lives on one event loop.
+ */
+public final class MllpServer {
+    private static final int MOST_CONNECTIONS = 500;
+
+    /** So many frames of the largest size may be on their way in, on all connections together. */
+    private static final int FRAMES_IN_MEMORY = 8;
+
+    /** Senders keep connections open for days, but none pauses this long within a message. */
+    private static final long SILENCE_MILLIS = 60_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(MllpServer.class);
+
+    private final Vertx vertx;
+    private final EndpointSettings settings;
+    private final Hl7Format format;
+    private final Intake intake;
+    private final Set<Sender> senders = new HashSet<>();
+    private NetServer server;
+
+    public MllpServer(Vertx vertx, EndpointSettings settings, Hl7Format format, Intake intake) {
+        this.vertx = vertx;
+        this.settings = settings;
+        this.format = format;
+        this.intake = intake;
+    }
+
+    /** Gives the port on which it listens. */
+    public Future<Integer> start() {
+        NetServerOptions options = new NetServerOptions()
+                .setHost(settings.host())
+                .setPort(settings.port())
+                .setTcpKeepAlive(true);
+        settings.certificate()
+                .ifPresent(certificate -> options.setSsl(true)
+                        .setKeyCertOptions(new PemKeyCertOptions()
+                                .addCertPath(certificate.toString())
+                                .addKeyPath(settings.key().orElseThrow().toString())));
+        settings.clientCa()
+                .ifPresent(authority -> options.setClientAuth(ClientAuth.REQUIRED)
+                        .setTrustOptions(new PemTrustOptions().addCertPath(authority.toString())));
+        server = vertx.createNetServer(options).connectHandler(this::connected);
+        return server.listen()
+                .recover(failure -> Future.failedFuture("the endpoint %s cannot listen on port %d: %s"
+                        .formatted(format.name(), settings.port(), failure.getMessage())))
+                .map(NetServer::actualPort)
+                .onSuccess(port -> LOG.atInfo()
+                        .addKeyValue("endpoint", format.name())
+                        .addKeyValue("port", port)
+                        .log("listening for HL7 v2"));
+    }
+
+    /** Who has no answer yet sends the message again, and it is kept once. */
+    public Future<Void> stop() {
+        return server.close();
+    }
+
+    private void connected(NetSocket socket) {
+        if (senders.size() >= MOST_CONNECTIONS) {
+            LOG.atWarn().addKeyValue("endpoint", format.name()).log("closed a connection: there are too many");
+            socket.close();
+            return;
+        }
+        Sender sender = new Sender(socket);
+        senders.add(sender);
+        socket.handler(sender::read).exceptionHandler(broken -> socket.close()).closeHandler(closed -> {
+            vertx.cancelTimer(sender.timer);
+            senders.remove(sender);
+        });
+    }
+
+    private Future<Buffer> answer(Frame frame) {
+        if (!frame.whole()) {
+            return Future.succeededFuture(format.notKept(
+                    frame.content(),
+                    "The message is larger than " + settings.maxBytes() + " bytes, and was not kept."));
+        }
+        return intake.accept(format, frame.content()).otherwise(failure -> {
+            LOG.atError()
+                    .addKeyValue("endpoint", format.name())
+                    .setCause(failure)
+                    .log("cannot keep a message");
+            return format.notKept(
+                    frame.content(), "The gateway cannot write its journal. Send the message again later.");
+        });
+    }
+
+    /** One connection. Nothing more is read from it while a message waits for its answer. */
+    private final class Sender {
+        private final NetSocket socket;
+        private final Frames frames = new Frames(settings.maxBytes());
+        private final Deque<Frame> waiting = new ArrayDeque<>();
+        private long timer = -1;
+
+        Sender(NetSocket socket) {
+            this.socket = socket;
+        }
+
+        void read(Buffer bytes) {
+            vertx.cancelTimer(timer);
+            waiting.addAll(frames.read(bytes));
+            if (frames.held() > 0
+                    && senders.stream()
+                                    .mapToLong(sender -> sender.frames.held())
+                                    .sum()
+                            > (long) FRAMES_IN_MEMORY * Math.max(settings.maxBytes(), 1_000_000)) {
+                LOG.atWarn()
+                        .addKeyValue("endpoint", format.name())
+                        .log("closed a connection: too many large messages at once");
+                socket.close();
+            } else {
+                socket.pause();
+                next();
+            }
+        }
+
+        private void next() {
+            Frame frame = waiting.poll();
+            if (frame != null) {
+                answer(frame)
+                        .compose(answer -> socket.write(Frames.around(answer)))
+                        .onSuccess(written -> vertx.runOnContext(again -> next()))
+                        .onFailure(gone -> socket.close());
+                return;
+            }
+            if (frames.held() > 0) {
+                timer = vertx.setTimer(SILENCE_MILLIS, silent -> socket.close());
+            }
+            socket.resume();
+        }
+    }
+}

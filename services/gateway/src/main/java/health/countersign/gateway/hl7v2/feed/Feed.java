@@ -1,0 +1,185 @@
+package health.countersign.gateway.hl7v2.feed;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import health.countersign.domain.OrganizationId;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.delivery.Intake;
+import health.countersign.gateway.delivery.OwnService;
+import health.countersign.gateway.delivery.UnavailableException;
+import health.countersign.gateway.hl7v2.feed.Commits.Event;
+import health.countersign.gateway.journal.Journal;
+import health.countersign.platform.auth.OutboundSettings;
+import health.countersign.platform.auth.OutboundTokens;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows what other organizations commit, and queues it as messages for a receiver. Its cursor moves when the messages
+ * of a change are in the journal. Lives on one event loop.
+ */
+public final class Feed {
+    private static final long PAUSE_MILLIS = 1_000;
+
+    /** So often a change is asked for that the service does not show, and does not wait for either. */
+    private static final int MOST_TRIES = 60;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
+
+    private final Surroundings around;
+    private final Receiver receiver;
+    private final Commits commits;
+    private final ChangeMessages messages;
+    private final String note;
+    private int tries;
+    private boolean failing;
+    private boolean stopped;
+
+    /** What all feeds of a gateway use; {@code tokens} says how it gets them. */
+    public record Surroundings(
+            Vertx vertx,
+            OrganizationId self,
+            OutboundSettings tokens,
+            InstantSource clock,
+            OwnService service,
+            Journal journal,
+            Intake intake) {}
+
+    public Feed(Surroundings around, FeedSettings settings, Receiver receiver) {
+        OutboundSettings own = around.tokens();
+        OutboundSettings tokens = new OutboundSettings(
+                Map.of(), settings.audience().or(own::audience), own.oauth(), own.local(), own.timeout());
+        this.around = around;
+        this.receiver = receiver;
+        this.commits = new Commits(
+                around.vertx(),
+                settings.events(),
+                new OutboundTokens(around.vertx(), tokens, around.self(), around.clock(), "cards:read"),
+                around.self());
+        this.messages = new ChangeMessages(around.service().fhir(), settings);
+        this.note = "feed " + receiver.name();
+    }
+
+    /** A new feed begins with what is committed from this moment on. */
+    public Future<Void> start() {
+        return around.journal()
+                .note(note)
+                .compose(cursor -> cursor.isPresent()
+                        ? Future.<Void>succeededFuture()
+                        : around.journal()
+                                .note(
+                                        note,
+                                        Instant.ofEpochMilli(around.clock().millis())
+                                                .toString()))
+                .onSuccess(noted -> follow());
+    }
+
+    /** Fails while it cannot follow. */
+    public Future<Void> available() {
+        return failing ? Future.failedFuture("the feed is stuck") : Future.succeededFuture();
+    }
+
+    public Future<Void> stop() {
+        stopped = true;
+        return commits.close().eventually(receiver::close);
+    }
+
+    private void follow() {
+        if (stopped) {
+            return;
+        }
+        around.journal()
+                .note(note)
+                .compose(cursor -> commits.after(cursor.orElseThrow()))
+                .compose(this::queue)
+                .onComplete(done -> {
+                    if (done.failed() && !failing && !stopped) {
+                        LOG.atWarn()
+                                .addKeyValue("feed", receiver.name())
+                                .addKeyValue("failure", done.cause().getClass().getSimpleName())
+                                .log("cannot follow the changes; trying again");
+                    }
+                    failing = done.failed();
+                    if (!stopped) {
+                        around.vertx().setTimer(failing ? PAUSE_MILLIS : 1, again -> follow());
+                    }
+                });
+    }
+
+    private Future<Void> queue(List<Event> events) {
+        Future<Void> done = Future.succeededFuture();
+        for (Event event : events) {
+            done = done.compose(before -> queue(event))
+                    .compose(queued -> around.journal().note(note, event.cursor()));
+        }
+        return done;
+    }
+
+    private Future<Void> queue(Event event) {
+        if (event.kind().equals("gap")) {
+            LOG.atError()
+                    .addKeyValue("feed", receiver.name())
+                    .log("changes are left out: the event log no longer has them");
+        }
+        JsonNode data =
+                event.kind().equals("notification") ? json(event.data()).path("data") : MissingNode.getInstance();
+        if (!data.has("change")
+                || data.path("author").asText().equals(around.self().value())) {
+            return Future.succeededFuture();
+        }
+        String change = data.path("change").asText();
+        return around.service()
+                .fhir()
+                .read("Provenance/" + change)
+                .compose(provenance -> provenance.isEmpty()
+                        ? missing(change)
+                        : messages.of(provenance.get(), data.path("author").asText())
+                                .compose(this::keep));
+    }
+
+    private Future<Void> keep(List<Buffer> all) {
+        tries = 0;
+        Future<Void> done = Future.succeededFuture();
+        for (Buffer message : all) {
+            done = done.compose(before -> around.intake().accept(receiver, message))
+                    .mapEmpty();
+        }
+        return done;
+    }
+
+    /**
+     * The service learns of a commit from the ledger, perhaps later. Some it never shows: they are erased or closed.
+     */
+    private Future<Void> missing(String change) {
+        return around.service().trace(change).compose(trace -> {
+            boolean awaited =
+                    !trace.has("changes") || !trace.at("/changes/0/final").asBoolean(true);
+            if (awaited || ++tries < MOST_TRIES) {
+                return Future.failedFuture(new UnavailableException("The service does not show the change yet."));
+            }
+            tries = 0;
+            LOG.atWarn()
+                    .addKeyValue("feed", receiver.name())
+                    .addKeyValue("change", change)
+                    .log("a change is left out: the service does not show it");
+            return Future.succeededFuture();
+        });
+    }
+
+    private static JsonNode json(String text) {
+        try {
+            return FhirServer.JSON.readTree(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

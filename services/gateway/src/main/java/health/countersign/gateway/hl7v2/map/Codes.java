@@ -1,0 +1,46 @@
+package health.countersign.gateway.hl7v2.map;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The tables of {@code codes.txt}, read in both directions. */
+public final class Codes {
+    /** With which FHIR's names for HL7's own code systems begin. */
+    static final String HL7 = "http://terminology.hl7.org/CodeSystem/";
+
+    private static final Map<String, List<List<String>>> TABLES =
+            Table.read("codes.txt").stream().collect(Collectors.groupingBy(row -> row.get(0)));
+
+    private Codes() {}
+
+    static Optional<String> fhir(String table, String code) {
+        return row(table, 1, code).map(row -> row.get(2));
+    }
+
+    static Optional<ObjectNode> coding(String table, String code) {
+        return row(table, 1, code).map(row -> Json.object("system", row.get(3), "code", row.get(2)));
+    }
+
+    /** The code of v2 for one of FHIR; the empty text if there is none. */
+    public static String v2(String table, String code) {
+        if (table.equals("system") && code.matches(Pattern.quote(HL7) + "v2-\\d{4}")) {
+            return "HL7" + code.substring(code.length() - 4);
+        }
+        return row(table, 2, code).map(row -> row.get(1)).orElse("");
+    }
+
+    /** The address of a coding system that everybody knows by this name. */
+    static Optional<String> system(String name) {
+        return name.matches("HL7\\d{4}") ? Optional.of(HL7 + "v2-" + name.substring(3)) : fhir("system", name);
+    }
+
+    private static Optional<List<String>> row(String table, int column, String code) {
+        return TABLES.getOrDefault(table, List.of()).stream()
+                .filter(row -> row.get(column).equalsIgnoreCase(code))
+                .findFirst();
+    }
+}

@@ -1,0 +1,180 @@
+package health.countersign.gateway.hl7v2.map;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.hl7v2.wire.Finding;
+import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.hl7v2.wire.Value;
+import java.math.BigDecimal;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Turns the values of one message into FHIR's data types. What cannot be read is left out, with a warning. */
+final class DataTypes {
+    private static final Pattern NUMBER =
+            Pattern.compile("[+-]?(\\d{1,40}\\.?\\d{0,40}|\\.\\d{1,40})([eE][+-]?\\d{1,2})?");
+
+    private final Times times;
+    private final Identifiers identifiers;
+    private final Set<Finding> warnings = new LinkedHashSet<>();
+
+    DataTypes(Dialect dialect, Segment header) {
+        this.times = new Times(header.text(7), dialect.zone());
+        this.identifiers = new Identifiers(dialect, header);
+    }
+
+    Identifiers identifiers() {
+        return identifiers;
+    }
+
+    List<Finding> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    void warn(Finding.Code code, String place, String text) {
+        warnings.add(new Finding(code, place, text));
+    }
+
+    /** A value that is not empty as a type of {@code fields.txt}; an empty node if it cannot be read. */
+    JsonNode read(String type, String argument, Value value) {
+        return Json.node(
+                switch (type) {
+                    case "text" -> value.text();
+                    case "date" -> dateTime(value).map(time -> time.split("T", 2)[0]);
+                    case "dateTime" -> dateTime(value);
+                    case "instant" -> dateTime(value).filter(time -> time.contains("T"));
+                    case "boolean" ->
+                        known(value, matching(value, "[YN]").map(text -> BooleanNode.valueOf(text.equals("Y"))));
+                    case "integer" ->
+                        known(
+                                value,
+                                matching(value, "\\d{1,9}")
+                                        .map(Integer::valueOf)
+                                        .map(IntNode::valueOf));
+                    case "code" -> known(value, Codes.fhir(argument, value.text(1)));
+                    case "coding" ->
+                        Codes.coding(argument, value.text(1))
+                                .orElseGet(() -> Json.object("code", token(value.text(1))));
+                    case "concept" -> concept(value, argument);
+                    case "language" -> Json.object("language", concept(value, ""));
+                    case "reaction" -> Json.object("manifestation", List.of(Json.object("text", value.text())));
+                    case "name" -> People.name(value);
+                    case "address" -> People.address(value);
+                    case "telecom" -> People.telecom(value, argument);
+                    case "practitioner" -> practitioner(value);
+                    case "performer" -> Json.object("actor", practitioner(value));
+                    case "participant" ->
+                        Json.object(
+                                "type",
+                                List.of(Json.concept(Codes.HL7 + "v3-ParticipationType", argument)),
+                                "individual",
+                                practitioner(value));
+                    case "location" -> Json.object("location", place(value));
+                    default -> throw new IllegalArgumentException("fields.txt names the unknown type " + type);
+                });
+    }
+
+    /** Whether an item of a list is of the part that a row of this type fills. */
+    static boolean fills(String type, String argument, JsonNode item) {
+        return switch (type) {
+            case "telecom" -> item.path("use").asText().equals("work") == argument.equals("work");
+            case "participant" -> item.at("/type/0/coding/0/code").asText().equals(argument);
+            default -> true;
+        };
+    }
+
+    private static Optional<String> matching(Value value, String form) {
+        return Optional.of(value.text(1)).filter(text -> text.matches(form));
+    }
+
+    private <T> Optional<T> known(Value value, Optional<T> meaning) {
+        if (meaning.isEmpty()) {
+            warn(Finding.Code.TABLE_VALUE, value.place(), "The value is not known here, and is left out.");
+        }
+        return meaning;
+    }
+
+    Optional<String> dateTime(Value value) {
+        Optional<String> time = times.dateTime(value.part(1).text(1));
+        if (time.isEmpty() && !value.part(1).isEmpty()) {
+            warn(Finding.Code.DATA_TYPE, value.place(), "This is no date, and is left out.");
+        }
+        return time;
+    }
+
+    /** With its digits: trailing zeros are its precision. */
+    static Optional<JsonNode> number(String text) {
+        return NUMBER.matcher(text).matches()
+                ? Optional.of(DecimalNode.valueOf(new BigDecimal(new BigDecimal(text).toPlainString())))
+                : Optional.empty();
+    }
+
+    /** @param table of {@code codes.txt}, or the name of the coding system of a code that names none; may be empty */
+    ObjectNode concept(Value value, String table) {
+        boolean standard = value.text(3).isEmpty() || value.text(3).startsWith("HL7");
+        ObjectNode first = Codes.coding(table, value.text(1))
+                .filter(mapped -> standard)
+                .orElseGet(() -> coding(value, 1, value.text(3).isEmpty() ? table : value.text(3)));
+        String text = Stream.of(
+                        value.text(9),
+                        first.isEmpty() ? value.text(2) : "",
+                        value.text(4).isEmpty() ? value.text(5) : "")
+                .filter(words -> !words.isEmpty())
+                .findFirst()
+                .orElse("");
+        return Json.object(
+                "coding",
+                List.of(first, coding(value, 4, value.text(6)), coding(value, 10, value.text(12))),
+                "text",
+                text);
+    }
+
+    private ObjectNode coding(Value value, int from, String system) {
+        return value.text(from).isEmpty()
+                ? Json.object()
+                : Json.object(
+                        "system", system(system), "code", token(value.text(from)), "display", value.text(from + 1));
+    }
+
+    Optional<String> system(String name) {
+        return identifiers.system(name, "", "").or(() -> Codes.system(name));
+    }
+
+    /** People and places are named in the reference: they get no resources of their own. */
+    ObjectNode practitioner(Value value) {
+        String name = Json.joined(
+                " ", value.text(6), value.text(3), value.text(4), value.part(2).text(1), value.text(5));
+        JsonNode number = value.text(1).isEmpty()
+                ? Json.object()
+                : Json.object("system", identifiers.system(value.part(9)), "value", value.text(1));
+        return number.isEmpty() && name.isEmpty()
+                ? Json.object()
+                : Json.object("type", "Practitioner", "identifier", number, "display", name);
+    }
+
+    static ObjectNode place(Value value) {
+        return Json.object(
+                "display",
+                Json.joined(
+                        ", ",
+                        value.part(4).text(1),
+                        value.text(7),
+                        value.text(8),
+                        value.text(1),
+                        value.text(2),
+                        value.text(3),
+                        value.text(9)));
+    }
+
+    /** A code has no white space but single spaces. */
+    static String token(String text) {
+        return text.replaceAll("(?U)\\s+", " ").strip();
+    }
+}

@@ -1,0 +1,137 @@
+package health.countersign.gateway.hl7v2.map;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.hl7v2.wire.Finding;
+import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.hl7v2.wire.UnusableException;
+import health.countersign.gateway.hl7v2.wire.Value;
+import java.net.URLEncoder;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Turns numbers and their assigning authorities into identifiers. */
+final class Identifiers {
+    private static final Pattern OID = Pattern.compile("[0-2](\\.(0|[1-9]\\d*+)){2,40}");
+    private static final String TYPES = Codes.HL7 + "v2-0203";
+
+    /** Types of numbers that an organization gives its own patients; others, such as a family's, may be shared. */
+    private static final Set<String> OWN_TYPES = Set.of("", "MR", "PI", "PT", "PN", "MRN", "MRT");
+
+    private final Dialect dialect;
+    private final Segment header;
+
+    Identifiers(Dialect dialect, Segment header) {
+        this.dialect = dialect;
+        this.header = header;
+    }
+
+    /** The system of an authority, from its name, its universal id and the type of that. */
+    Optional<String> system(String name, String universal, String type) {
+        if (OID.matcher(universal).matches()) {
+            return Optional.of("urn:oid:" + universal);
+        }
+        if (universal.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+            return Optional.of("urn:uuid:" + universal.toLowerCase(Locale.ROOT));
+        }
+        if (type.equalsIgnoreCase("URI") && universal.matches("\\w+:\\S+")) {
+            return Optional.of(universal);
+        }
+        return dialect.system(name)
+                .or(() -> dialect.system(universal))
+                .or(() -> Optional.of("urn:oid:" + name)
+                        .filter(oid -> OID.matcher(name).matches()))
+                .or(() -> Optional.of(name).filter(address -> address.matches("(urn:|https?://)\\S+")));
+    }
+
+    Optional<String> system(Value authority) {
+        return system(authority.text(1), authority.text(2), authority.text(3));
+    }
+
+    /** Of the type CX; empty without a number. */
+    ObjectNode extended(Value number, String usualType) {
+        return identifier(
+                number.text(5).isEmpty() ? usualType : number.text(5), system(number.part(4)), number.text(1));
+    }
+
+    /** Of the type EI; empty without a number. */
+    ObjectNode entity(Value number, String type) {
+        return identifier(type, system(number.text(2), number.text(3), number.text(4)), number.text(1));
+    }
+
+    /** The numbers of a patient, the one that the organization gave first. Each has a system. */
+    List<ObjectNode> ofPatient(Segment segment, int... fields) {
+        return IntStream.of(fields)
+                .mapToObj(field -> segment.values(field).stream()
+                        .filter(number -> !number.text(1).isEmpty())
+                        .toList())
+                .filter(numbers -> !numbers.isEmpty())
+                .findFirst()
+                .orElseThrow(() -> new UnusableException(
+                        Finding.Code.MISSING, segment.place(fields[0]), "The patient has no number."))
+                .stream()
+                .map(number -> identifier(number.text(5), Optional.of(patientSystem(number)), number.text(1)))
+                .distinct()
+                .sorted(Comparator.comparing(identifier -> !isOwn(identifier)))
+                .toList();
+    }
+
+    /** Without an authority the sending facility is it. One that nobody has given a system counts only here. */
+    private String patientSystem(Value number) {
+        boolean own = OWN_TYPES.contains(number.text(5));
+        Value authority = number.part(4).isEmpty() && own ? header.first(4) : number.part(4);
+        String name = authority.text(1).isEmpty() ? authority.text(2) : authority.text(1);
+        return system(authority)
+                .orElseGet(() -> Json.joined(
+                        "/",
+                        "https://countersign.health/hl7v2",
+                        dialect.organization(),
+                        URLEncoder.encode(name, UTF_8),
+                        own ? "" : URLEncoder.encode(number.text(5), UTF_8)));
+    }
+
+    static boolean isOwn(JsonNode identifier) {
+        return OWN_TYPES.contains(type(identifier));
+    }
+
+    /** Whether both have one value, and neither their systems nor their types say that they are two numbers. */
+    static boolean same(JsonNode one, JsonNode other) {
+        if (!one.path("value").asText().equals(other.path("value").asText())) {
+            return false;
+        }
+        if (one.has("system") && other.has("system")) {
+            return one.get("system").equals(other.get("system"));
+        }
+        return type(one).isEmpty() || type(other).isEmpty() || type(one).equals(type(other));
+    }
+
+    /** Adds those that a resource does not have. */
+    static void add(ObjectNode resource, List<ObjectNode> numbers) {
+        numbers.stream()
+                .filter(number -> resource.path("identifier").valueStream().noneMatch(known -> same(known, number)))
+                .forEach(number -> resource.withArrayProperty("identifier").add(number.deepCopy()));
+    }
+
+    private static String type(JsonNode identifier) {
+        return identifier.at("/type/coding/0/code").asText();
+    }
+
+    private static ObjectNode identifier(String type, Optional<String> system, String value) {
+        return value.isEmpty()
+                ? Json.object()
+                : Json.object(
+                        "type",
+                        type.isEmpty() ? "" : Json.concept(TYPES, DataTypes.token(type)),
+                        "system",
+                        system,
+                        "value",
+                        value);
+    }
+}

@@ -1,0 +1,139 @@
+package health.countersign.gateway.hl7v2.map;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.hl7v2.wire.Finding;
+import health.countersign.gateway.hl7v2.wire.Hl7Message;
+import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.hl7v2.wire.UnusableException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * What a message means in FHIR. It follows from the message and the endpoint's settings alone.
+ *
+ * @param warnings what is left out
+ */
+public record Translation(List<Subject> subjects, List<Finding> warnings) {
+    private static final Map<String, List<String>> EVENTS = Map.of(
+            "ADT", List.of("A01", "A02", "A03", "A04", "A08", "A11", "A13", "A31", "A37", "A40"),
+            "ORU", List.of("R01"),
+            "ORM", List.of("O01"),
+            "OML", List.of("O21"),
+            "SIU", List.of("S12", "S13", "S14", "S15"),
+            "MDM", List.of("T02"),
+            "DFT", List.of("P03"));
+
+    public Translation {
+        subjects = List.copyOf(subjects);
+        warnings = List.copyOf(warnings);
+    }
+
+    /**
+     * Translates a message.
+     *
+     * @throws UnusableException if it is of a kind that is not taken, or lacks what its entries need
+     */
+    public static Translation of(Hl7Message message, Dialect dialect) {
+        requireHeader(message);
+        requireKind(message, dialect);
+        Source source = new Source(message, new DataTypes(dialect, message.header()));
+        Group all = new Group(message.segments());
+        all.required("PID");
+        List<Subject> subjects =
+                switch (message.event()) {
+                    case "A40" ->
+                        all.split("PID").stream()
+                                .map(group -> Patients.merged(source, group))
+                                .toList();
+                    case "A37" -> Patients.unlinked(source, all);
+                    default ->
+                        patients(message, all).stream()
+                                .map(group -> subject(source, group))
+                                .toList();
+                };
+        return new Translation(subjects, source.types().warnings());
+    }
+
+    /** Only results come for several patients; in other messages what stands before the PID is its patient's, too. */
+    private static List<Group> patients(Hl7Message message, Group all) {
+        List<Segment> patients = all.all("PID");
+        if (patients.size() == 1) {
+            return List.of(all);
+        }
+        if (!message.code().equals("ORU") || all.before("PID").first("OBX").isPresent()) {
+            throw new UnusableException(
+                    Finding.Code.SEGMENT, "PID^2", "It is not clear which patient the message is about.");
+        }
+        return all.split("PID");
+    }
+
+    private static Subject subject(Source source, Group group) {
+        String code = source.message().code();
+        Optional<Entry> visit = code.equals("ADT") ? Visits.written(source, group) : Visits.named(source, group);
+        List<Entry> entries = new ArrayList<>(visit.stream().toList());
+        Optional<ObjectNode> during = visit.map(Entry::reference);
+        entries.addAll(
+                switch (code) {
+                    case "ADT" -> Visits.along(source, group, visit);
+                    case "ORU" -> new Results(source, during).reports(group);
+                    case "ORM", "OML" -> Orders.of(source, group, during);
+                    case "SIU" -> List.of(Appointments.of(source, group));
+                    case "MDM" -> List.of(Documents.of(source, group, during));
+                    default -> Charges.of(source, group, during);
+                });
+        Subject.Role role =
+                switch (code) {
+                    case "ADT" -> Subject.Role.REGISTERS;
+                    case "DFT" -> Subject.Role.NEEDS;
+                    default -> Subject.Role.MENTIONS;
+                };
+        return new Subject(Patients.of(source, group.required("PID")), role, entries);
+    }
+
+    private static void requireHeader(Hl7Message message) {
+        message.unreadable().ifPresent(finding -> {
+            throw new UnusableException(finding.code(), finding.place(), finding.text());
+        });
+        if (message.controlId().isEmpty()) {
+            throw new UnusableException(Finding.Code.MISSING, "MSH^1^10", "The message has no control id.");
+        }
+        if (message.code().isEmpty()) {
+            throw new UnusableException(Finding.Code.MISSING, "MSH^1^9", "The message has no type.");
+        }
+        if (!message.header().text(12).matches("(2\\..*)?")) {
+            throw new UnusableException(Finding.Code.VERSION, "MSH^1^12", "Only versions 2.x are supported.");
+        }
+        if (message.first("DSC").filter(more -> !more.text(1).isEmpty()).isPresent()) {
+            throw new UnusableException(
+                    Finding.Code.INTERNAL, "DSC^1^1", "A message in fragments is not supported. Send it whole.");
+        }
+    }
+
+    private static void requireKind(Hl7Message message, Dialect dialect) {
+        List<String> events = EVENTS.get(message.code());
+        if (events == null) {
+            throw new UnusableException(
+                    Finding.Code.MESSAGE_TYPE,
+                    "MSH^1^9",
+                    "The message type is not supported. These are: " + String.join(", ", new TreeSet<>(EVENTS.keySet()))
+                            + ".");
+        }
+        if (!events.contains(message.event()) && !(message.event().isEmpty() && events.size() == 1)) {
+            throw new UnusableException(
+                    Finding.Code.EVENT,
+                    "MSH^1^9",
+                    "The event is not supported. These are: " + String.join(", ", events) + ".");
+        }
+        if (message.code().equals("DFT") != dialect.bills()) {
+            throw new UnusableException(
+                    Finding.Code.MESSAGE_TYPE,
+                    "MSH^1^9",
+                    dialect.bills()
+                            ? "A billing office takes DFT only. Send this message to a hospital's endpoint."
+                            : "A hospital may not write charges. Send DFT to the billing office's endpoint.");
+        }
+    }
+}

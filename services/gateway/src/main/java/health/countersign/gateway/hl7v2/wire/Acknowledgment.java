@@ -1,0 +1,122 @@
+package health.countersign.gateway.hl7v2.wire;
+
+import io.vertx.core.buffer.Buffer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The one answer to a message.
+ *
+ * @param error why the message is not taken
+ * @param warnings what of it is left out
+ */
+public record Acknowledgment(Hl7Message message, Optional<Finding> error, List<Finding> warnings) {
+    /** Many senders read once, 4,096 bytes at most, and take that for the answer; three are the frame's. */
+    private static final int LONGEST = 4_000;
+
+    private static final int MOST_WARNINGS = 10;
+    private static final int LONGEST_NAME = 40;
+    private static final int LONGEST_CONTROL_ID = 200;
+    private static final Set<String> ENHANCED = Set.of("AL", "ER", "SU");
+
+    public Acknowledgment {
+        warnings = List.copyOf(warnings);
+    }
+
+    /** Answers several messages in one batch. */
+    public static Buffer batch(List<Buffer> answers, Instant time) {
+        Buffer batch = Buffer.buffer(
+                new SegmentText("BHS").set(7, SegmentText.time(time)).toString());
+        answers.forEach(batch::appendBuffer);
+        return batch.appendString(
+                new SegmentText("BTS").set(1, String.valueOf(answers.size())).toString());
+    }
+
+    /**
+     * Its bytes, without a frame.
+     *
+     * @param share among how many answers the room of one is divided; warnings that have none are left out
+     */
+    public Buffer bytes(String controlId, Instant time, int share) {
+        String text = header(controlId, time).toString()
+                + outcome()
+                + error.map(finding -> finding(finding, "E")).orElse("");
+        Buffer answer = Buffer.buffer(text.getBytes(message.charset()));
+        warnings.stream()
+                .limit(MOST_WARNINGS)
+                .map(finding -> finding(finding, "W").getBytes(message.charset()))
+                .takeWhile(bytes -> answer.length() + bytes.length <= LONGEST / share)
+                .forEach(answer::appendBytes);
+        return answer;
+    }
+
+    private SegmentText header(String controlId, Instant time) {
+        SegmentText header = new SegmentText("MSH")
+                .set(3, echo(5))
+                .set(4, echo(6))
+                .set(5, echo(3))
+                .set(6, echo(4))
+                .set(7, SegmentText.time(time))
+                .set(9, "ACK", message.event().matches("\\w{3}") ? message.event() : "", isEarly() ? "" : "ACK")
+                .set(10, controlId)
+                .set(
+                        11,
+                        message.header().text(11).matches("[PTD]")
+                                ? message.header().text(11)
+                                : "P")
+                .set(12, version());
+        boolean named =
+                message.unreadable().isEmpty() && !message.header().text(18).isEmpty();
+        return named ? header.set(18, echo(18)) : header;
+    }
+
+    private SegmentText outcome() {
+        String mode = ENHANCED.contains(message.header().text(15)) ? "C" : "A";
+        SegmentText outcome = new SegmentText("MSA")
+                .set(
+                        1,
+                        mode
+                                + error.map(finding -> finding.rejects() ? "R" : "E")
+                                        .orElse("A"))
+                .set(2, shortened(message.controlId(), LONGEST_CONTROL_ID));
+        error.ifPresent(finding -> outcome.set(3, shortened(finding.text(), 80)));
+        return outcome;
+    }
+
+    private String finding(Finding finding, String severity) {
+        SegmentText segment = new SegmentText("ERR")
+                .written(2, finding.place())
+                .set(3, String.valueOf(finding.code().number), finding.code().title, "HL70357")
+                .set(4, severity)
+                .set(8, finding.text());
+        if (isEarly()) {
+            List<String> place = Delimiters.split(finding.place() + "^^", '^').subList(0, 3);
+            segment.written(
+                    1, String.join("^", place) + "^" + finding.code().number + "&" + finding.code().title + "&HL70357");
+        }
+        return segment.toString();
+    }
+
+    private String version() {
+        String version = message.header().text(12);
+        return version.matches("2\\.\\d(\\.\\d)?") ? version : "2.5.1";
+    }
+
+    /** Before 2.5 ERR has one field. */
+    private boolean isEarly() {
+        return version().compareTo("2.5") < 0;
+    }
+
+    private String[] echo(int field) {
+        return message.header().first(field).parts().stream()
+                .limit(3)
+                .map(part -> shortened(part.text(), LONGEST_NAME))
+                .toArray(String[]::new);
+    }
+
+    private static String shortened(String text, int longest) {
+        return text.length() > longest ? text.substring(0, longest) : text;
+    }
+}

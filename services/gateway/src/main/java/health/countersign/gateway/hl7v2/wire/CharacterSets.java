@@ -1,0 +1,69 @@
+package health.countersign.gateway.hl7v2.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the character set of a message: the one that MSH-18 names, else UTF-8 if the bytes are that, else the usual.
+ */
+final class CharacterSets {
+    /** Names of HL7's table 0211 that Java does not know. Who says 8859/1 often sends the letters of Windows, too. */
+    private static final Map<String, String> NAMES = Map.of(
+            "8859/1", "windows-1252",
+            "ISO IR100", "windows-1252",
+            "ISO IR87", "ISO-2022-JP",
+            "GB 18030-2000", "GB18030",
+            "KS X 1001", "EUC-KR",
+            "BIG-5", "Big5",
+            "CNS 11643-1992", "x-EUC-TW");
+
+    /** These say nothing that the bytes do not say better. */
+    private static final Set<String> BY_THE_BYTES =
+            Set.of("", "ASCII", "US-ASCII", "ISO IR6", "UNICODE", "UNICODE UTF-8", "UTF-8", "UTF8", "ISO IR192");
+
+    private CharacterSets() {}
+
+    /** Empty if it is not known, or the bytes are no text in it. */
+    static Optional<Charset> of(String declared, byte[] bytes, Charset usual) {
+        String name = declared.toUpperCase(Locale.ROOT);
+        if (BY_THE_BYTES.contains(name)) {
+            return Stream.of(UTF_8, usual)
+                    .filter(charset -> fits(charset, bytes))
+                    .findFirst();
+        }
+        try {
+            Charset named = Charset.forName(NAMES.getOrDefault(name, name.replace("8859/", "ISO-8859-")));
+            return Optional.of(named).filter(charset -> isLikeAscii(charset) && fits(charset, bytes));
+        } catch (IllegalArgumentException unknown) {
+            return Optional.of(StandardCharsets.US_ASCII).filter(charset -> fits(charset, bytes));
+        }
+    }
+
+    /** Bytes of an escape sequence, which may be the only ones of their message that are not ASCII. */
+    static String read(byte[] bytes, Charset charset, Charset usual) {
+        return new String(bytes, fits(charset, bytes) ? charset : usual);
+    }
+
+    private static boolean isLikeAscii(Charset charset) {
+        return charset.canEncode() && Arrays.equals("MSH".getBytes(charset), "MSH".getBytes(UTF_8));
+    }
+
+    private static boolean fits(Charset charset, byte[] bytes) {
+        try {
+            charset.newDecoder().decode(ByteBuffer.wrap(bytes));
+            return true;
+        } catch (CharacterCodingException other) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package health.countersign.gateway.hl7v2.wire;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The characters with which a message separates and escapes its values, from MSH-1 and MSH-2. */
+record Delimiters(char field, char component, char repetition, char escape, char subcomponent) {
+    static final Delimiters USUAL = new Delimiters('|', '^', '~', '\\', '&');
+
+    /** Stands for one that MSH-2 does not name; no text has it. */
+    private static final char NONE = '\uFFFF';
+
+    /** Those of a text that begins with a header; empty if it names none that can be told from values. */
+    static Optional<Delimiters> of(String header) {
+        int end = header.length() < 5 ? -1 : header.indexOf(header.charAt(3), 4);
+        if (end < 5 || end > 9) {
+            return Optional.empty();
+        }
+        String named = header.substring(3, end);
+        if (named.chars().distinct().count() < named.length()
+                || named.chars().anyMatch(c -> Character.isLetterOrDigit(c) || c <= ' ')) {
+            return Optional.empty();
+        }
+        String all = named + String.valueOf(NONE).repeat(3);
+        return Optional.of(new Delimiters(all.charAt(0), all.charAt(1), all.charAt(2), all.charAt(3), all.charAt(4)));
+    }
+
+    static List<String> split(String text, char separator) {
+        List<String> parts = new ArrayList<>();
+        int start = 0;
+        for (int end = text.indexOf(separator); end >= 0; end = text.indexOf(separator, start)) {
+            parts.add(text.substring(start, end));
+            start = end + 1;
+        }
+        parts.add(text.substring(start));
+        return parts;
+    }
+}

@@ -1,0 +1,54 @@
+package health.countersign.gateway.hl7v2.wire;
+
+import java.util.HexFormat;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Undoes escape sequences, once and after values are cut. What is no sequence stays: {@code 3\4} is three characters.
+ */
+final class Escapes {
+    private final Delimiters delimiters;
+    private final Function<byte[], String> bytes;
+    private final Pattern sequence;
+
+    /** @param bytes reads those that are written in hexadecimal */
+    Escapes(Delimiters delimiters, Function<byte[], String> bytes) {
+        this.delimiters = delimiters;
+        this.bytes = bytes;
+        String mark = Pattern.quote(String.valueOf(delimiters.escape()));
+        // The bytes of one character may stand in several sequences.
+        this.sequence = Pattern.compile("((?:" + mark + "X(?:\\p{XDigit}{2})++" + mark + ")++)|" + mark
+                + "([FSTREHN]|\\.(?:br|fi|nf|ce)|\\.(?:sp|in|ti|sk) ?[+-]?\\d{0,3})" + mark);
+    }
+
+    Delimiters delimiters() {
+        return delimiters;
+    }
+
+    String undo(String raw) {
+        String text = raw.indexOf(delimiters.escape()) < 0
+                ? raw
+                : sequence.matcher(raw)
+                        .replaceAll(found -> Matcher.quoteReplacement(
+                                found.group(1) != null
+                                        ? bytes.apply(HexFormat.of()
+                                                .parseHex(found.group(1).replaceAll("\\P{XDigit}", "")))
+                                        : meaning(found.group(2))));
+        return text.replace("\r\n", "\n").replace('\r', '\n');
+    }
+
+    private String meaning(String name) {
+        return switch (name.substring(0, Math.min(3, name.length()))) {
+            case "F" -> String.valueOf(delimiters.field());
+            case "S" -> String.valueOf(delimiters.component());
+            case "T" -> String.valueOf(delimiters.subcomponent());
+            case "R" -> String.valueOf(delimiters.repetition());
+            case "E" -> String.valueOf(delimiters.escape());
+            case ".br", ".sp", ".ce" -> "\n";
+            case ".sk" -> " ";
+            default -> "";
+        };
+    }
+}

@@ -1,0 +1,86 @@
+package health.countersign.gateway.hl7v2.wire;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.charset.Charset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A message of HL7 v2, cut into segments.
+ *
+ * @param segments the first is its MSH; that of bytes which are no message is empty
+ * @param charset in which it was read, and is answered
+ * @param unreadable why no more than its header can be trusted
+ */
+public record Hl7Message(List<Segment> segments, Charset charset, Optional<Finding> unreadable) {
+    private static final int MOST_SEGMENTS = 20_000;
+
+    public Hl7Message {
+        segments = List.copyOf(segments);
+    }
+
+    /** Reads any bytes; {@code usual} is the character set of those that name none and are not UTF-8. */
+    public static Hl7Message read(byte[] sent, Charset usual) {
+        String latin = Batch.trimmed(new String(sent, ISO_8859_1));
+        Optional<Delimiters> delimiters = Delimiters.of(latin).filter(found -> latin.startsWith("MSH"));
+        if (delimiters.isEmpty()) {
+            Finding none =
+                    new Finding(Finding.Code.SEGMENT, "MSH^1", "A message must begin with MSH and its delimiters.");
+            return new Hl7Message(cut("MSH|^~\\&", Delimiters.USUAL, UTF_8, usual), UTF_8, Optional.of(none));
+        }
+        List<Segment> header = cut(latin.lines().findFirst().orElseThrow(), delimiters.get(), ISO_8859_1, usual);
+        List<Value> declared = header.get(0).values(18);
+        byte[] bytes = latin.getBytes(ISO_8859_1);
+        Optional<Charset> charset = CharacterSets.of(
+                declared.isEmpty() ? "" : declared.get(declared.size() - 1).text(), bytes, usual);
+        if (charset.isEmpty()) {
+            String text = "The character set is not known, or the message is not written in it.";
+            return new Hl7Message(
+                    header, ISO_8859_1, Optional.of(new Finding(Finding.Code.TABLE_VALUE, "MSH^1^18", text)));
+        }
+        String text = new String(bytes, charset.get());
+        List<Segment> segments = cut(text, Delimiters.of(text).orElse(delimiters.get()), charset.get(), usual);
+        Finding tooMany =
+                new Finding(Finding.Code.INTERNAL, "", "A message may have at most " + MOST_SEGMENTS + " segments.");
+        return new Hl7Message(
+                segments, charset.get(), Optional.of(tooMany).filter(finding -> segments.size() > MOST_SEGMENTS));
+    }
+
+    private static List<Segment> cut(String text, Delimiters delimiters, Charset charset, Charset usual) {
+        Escapes escapes = new Escapes(delimiters, bytes -> CharacterSets.read(bytes, charset, usual));
+        Map<String, Integer> counts = new HashMap<>();
+        return Lines.of(text, delimiters.field()).stream()
+                .limit(MOST_SEGMENTS + 1L)
+                .map(line -> new Segment(line, counts.merge(line.substring(0, 3), 1, Integer::sum), escapes))
+                .toList();
+    }
+
+    public Segment header() {
+        return segments.get(0);
+    }
+
+    /** MSH-10. */
+    public String controlId() {
+        return header().first(10).text();
+    }
+
+    /** Such as {@code ADT}. */
+    public String code() {
+        return header().text(9).toUpperCase(Locale.ROOT);
+    }
+
+    /** Such as {@code A01}; early versions have it in EVN only. */
+    public String event() {
+        String event = header().first(9).text(2);
+        return (event.isEmpty() ? first("EVN").map(evn -> evn.text(1)).orElse("") : event).toUpperCase(Locale.ROOT);
+    }
+
+    public Optional<Segment> first(String name) {
+        return segments.stream().filter(segment -> segment.is(name)).findFirst();
+    }
+}

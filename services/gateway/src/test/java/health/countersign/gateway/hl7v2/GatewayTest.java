@@ -1,0 +1,223 @@
+package health.countersign.gateway.hl7v2;
+
+import static health.countersign.gateway.hl7v2.Bench.controlId;
+import static health.countersign.gateway.hl7v2.Bench.message;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GatewayTest {
+    @TempDir
+    private Path directory;
+
+    private Bench bench;
+
+    @BeforeEach
+    void start() throws IOException {
+        bench = new Bench(directory);
+    }
+
+    @AfterEach
+    void stop() {
+        bench.vertx.close().await();
+    }
+
+    private static String result(String patient, String order, String value) {
+        return message("ORU^R01", patient, "OBR|1||" + order + "|Panel", "OBX|1|ST|K||" + value + "||||||F");
+    }
+
+    @Test
+    void whatIsWrongIsNamedInTheAnswerAndKept() throws Exception {
+        Map<String, String> answers = Map.of(
+                message("ADT^A04", "1").replaceFirst("\\|K\\d+\\|", "||"),
+                "MSA|AE||.*ERR||MSH^1^10|101",
+                message("ADT^A04", ""),
+                "MSA|AE|.*ERR||PID^1^3|101",
+                message("ADT^A17", "1"),
+                "MSA|AR|.*ERR||MSH^1^9|201",
+                message("VXU^V04", "1").replace("2.5.1", "2.3"),
+                "MSA|AR|.*ERR|MSH^1^9^200&",
+                message("DFT^P03", "1", "FT1|1"),
+                "MSA|AR|.*may not write charges",
+                message("ORU^R01", "1", "OBR|1|||P", "OBX|1|ED|P||^application^pdf^Base64^%%%"),
+                "MSA|AE|.*ERR||OBX^1^5|102",
+                message("ORU^R01", "1").replace("2.5.1", "2.5.1|||AL"),
+                "MSA|CE|.*ERR||OBR^1|100",
+                "GET / HTTP/1.1",
+                "MSA|AE||.*must begin with MSH");
+
+        for (Map.Entry<String, String> each : answers.entrySet()) {
+            assertThat(bench.send(each.getKey()))
+                    .containsSubsequence(each.getValue().split("\\.\\*", -1));
+        }
+
+        assertThat(StubService.json(bench.http("GET", "/v1/messages", "").body())
+                        .findValuesAsText("state"))
+                .hasSameSizeAs(answers.keySet())
+                .containsOnly("rejected");
+        assertThat(bench.service.resources).isEmpty();
+    }
+
+    @Test
+    void framesAreAnsweredInOrderHoweverTheyAreCutAndOneThatIsTooLargeToo() throws Exception {
+        List<String> messages =
+                List.of(result("1", "A", "a"), result("1", "B", "b".repeat(100_000)), result("1", "C", "c"));
+        byte[] bytes = messages.stream()
+                .map(text -> "\u000B" + text + "\u001C\r\n")
+                .collect(Collectors.joining())
+                .getBytes(UTF_8);
+
+        try (Socket socket = bench.connect("care")) {
+            for (int at = 0; at < bytes.length; at += 77) {
+                socket.getOutputStream().write(bytes, at, Math.min(77, bytes.length - at));
+            }
+
+            assertThat(Bench.answer(socket)).contains("MSA|AA|" + controlId(messages.get(0)));
+            assertThat(Bench.answer(socket))
+                    .contains("MSA|AR|" + controlId(messages.get(1)), "larger than 100000 bytes");
+            assertThat(Bench.answer(socket)).contains("MSA|AA|" + controlId(messages.get(2)));
+        }
+    }
+
+    @Test
+    void aBatchGetsOneAnswerAndManyWarningsMakeNoLongOne() throws Exception {
+        String warned = message("ORU^R01", "2", "OBR|1||A|Panel", "OBX|1|DT|K||never||||||F\r".repeat(500));
+
+        String answer = bench.send("FHS|^~\\&\rBHS|^~\\&\r" + result("1", "A", "a") + "\r" + warned + "BTS|7\rFTS|1\r");
+
+        assertThat(answer)
+                .startsWith("BHS|")
+                .containsSubsequence("MSA|AA|", "MSA|AA|", "|W|", "BTS|2")
+                .hasSizeLessThan(4_093);
+    }
+
+    @Test
+    void whileTheServiceIsAwayAllIsAnsweredAndAfterARestartNothingIsLostOrDoubled() throws Exception {
+        bench.service.away.set(true);
+        List<String> messages = IntStream.range(0, 60)
+                .mapToObj(n -> result("P" + n % 6, "O" + n, "v" + n))
+                .toList();
+        List<String> answers = new ArrayList<>();
+        for (String message : messages) {
+            answers.add(bench.send(message));
+        }
+        assertThat(answers).allMatch(answer -> answer.contains("MSA|AA|"));
+        bench.stop();
+        bench.service.mute.set(true);
+        bench.service.away.set(false);
+        bench.start(Map.of());
+        Awaitility.await().atMost(Bench.PATIENCE).until(() -> bench.service.writes.get() > 0);
+        bench.service.mute.set(false);
+
+        assertThat(bench.send(messages.get(7))).isEqualTo(answers.get(7));
+
+        messages.forEach(message -> bench.await(message, "delivered"));
+        for (int patient = 0; patient < 6; patient++) {
+            int first = patient;
+            assertThat(bench.service.of("P" + patient, "Observation"))
+                    .map(result -> result.path("valueString").asText())
+                    .containsExactlyElementsOf(IntStream.range(0, 10)
+                            .mapToObj(n -> "v" + (first + 6 * n))
+                            .toList());
+        }
+    }
+
+    @Test
+    void aRefusedMessageHoldsBackItsPatientOnlyUntilItIsCorrected() throws Exception {
+        String wrong = result("1", "A", "REFUSE");
+        String later = result("1", "B", "later");
+        bench.send(wrong);
+        bench.send(later);
+        JsonNode refused = bench.await(wrong, "refused");
+        String path = "/v1/messages/" + refused.path("id").asText();
+        bench.deliver(result("2", "A", "another patient"));
+        assertThat(refused.path("reason").asText()).contains("hospital-b: not this one");
+        assertThat(bench.report(later).path("heldBackBy")).isEqualTo(refused.path("id"));
+        assertThat(bench.http("POST", path + "/resend", "nonsense").statusCode())
+                .isEqualTo(422);
+
+        assertThat(bench.http("POST", path + "/resend", wrong.replace("REFUSE", "right"))
+                        .statusCode())
+                .isEqualTo(202);
+
+        bench.await(later, "delivered");
+        assertThat(bench.service.of("1", "Observation"))
+                .map(result -> result.path("valueString").asText())
+                .containsExactly("right", "later");
+        assertThat(bench.http("GET", path + "/content?original=true", "").body())
+                .isEqualTo(wrong);
+        assertThat(bench.report(wrong).path("history").findValuesAsText("action"))
+                .containsExactly("corrected", "read");
+        assertThat(bench.http("POST", path + "/resend", "").statusCode()).isEqualTo(409);
+    }
+
+    @Test
+    void oneControlIdWithOtherContentIsAnotherMessage() throws Exception {
+        String first = result("1", "A", "a");
+        bench.deliver(first);
+
+        bench.send(first.replace("||A|", "||B|"));
+
+        Awaitility.await()
+                .atMost(Bench.PATIENCE)
+                .until(() -> bench.service.of("1", "Observation").size() == 2);
+        assertThat(StubService.json(bench.http("GET", "/v1/trace/" + controlId(first), "")
+                                .body())
+                        .path("messages"))
+                .hasSize(2);
+    }
+
+    @Test
+    void theJournalShowsNothingWithoutItsKeyAndForgetsWhatIsDelivered() throws Exception {
+        String message = result("Number4711", "A", "Canary") + "\rZPI|VIP";
+        bench.deliver(message);
+        String content = "/v1/messages/" + bench.report(message).path("id").asText() + "/content";
+        assertThat(bench.http("GET", content, "").body()).isEqualTo(message);
+        bench.stop();
+        assertThat(Files.readString(directory.resolve("journal/journal.db"), ISO_8859_1))
+                .doesNotContain("Canary", "Weber", "Number4711");
+        assertThatThrownBy(() -> bench.start(Map.of("journal", Map.of("directory", "journal", "key", Bench.KEY + "x"))))
+                .hasMessageContaining("another 'journal.key'");
+        bench.service.resources.clear();
+
+        bench.start(Map.of("journal", Map.of("directory", "journal", "key", Bench.KEY, "keep", "0s")));
+
+        Awaitility.await()
+                .atMost(Bench.PATIENCE)
+                .until(() -> bench.http("GET", content, "").statusCode() == 410);
+        assertThat(bench.send(message)).contains("MSA|AA|");
+        assertThat(StubService.json(bench.http("GET", "/v1/messages?state=queued,waiting,delivered", "")
+                                .body())
+                        .findValuesAsText("erased"))
+                .containsExactly("true");
+        assertThat(bench.service.resources).isEmpty();
+    }
+
+    @Test
+    void onlyTheOrganizationsOwnPeopleSeeAndChangeMessages() {
+        assertThat(bench.http("GET", "/v1/messages", "", "none").statusCode()).isEqualTo(401);
+        assertThat(bench.http("GET", "/v1/messages", "", bench.token("hospital-b", "cards:read"))
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(bench.http("POST", "/v1/messages?format=care", "x", bench.token("hospital-a", "cards:read"))
+                        .statusCode())
+                .isEqualTo(403);
+    }
+}

@@ -1,0 +1,137 @@
+package health.countersign.gateway.hl7v2;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.StructureCheck;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.platform.http.HttpApi;
+import health.countersign.platform.http.HttpSettings;
+import health.countersign.platform.settings.Settings;
+import io.vertx.core.Vertx;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * An organization's service as far as the gateway needs it: it checks the structure of what is written, and keeps it.
+ */
+final class StubService {
+    final Map<String, ObjectNode> resources = Collections.synchronizedMap(new LinkedHashMap<>());
+    final AtomicBoolean away = new AtomicBoolean();
+
+    /** Writes are done, and their answers are lost. */
+    final AtomicBoolean mute = new AtomicBoolean();
+
+    final AtomicInteger writes = new AtomicInteger();
+    final int port;
+
+    StubService(Vertx vertx) {
+        Router router = HttpApi.router(vertx, Settings.of(HttpSettings.class, Map.of("port", 0)));
+        router.route().handler(context -> {
+            if (away.get()) {
+                context.request().connection().close();
+            } else {
+                context.next();
+            }
+        });
+        router.post("/fhir/:type/_search").handler(this::search);
+        router.post("/fhir").handler(this::write);
+        this.port = vertx.createHttpServer()
+                .requestHandler(router)
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+    }
+
+    /** Those of a type that are about the patient with this number. */
+    List<ObjectNode> of(String number, String type) {
+        List<ObjectNode> all = List.copyOf(resources.values());
+        return all.stream()
+                .filter(patient -> is(patient, "Patient")
+                        && patient.path("identifier").findValuesAsText("value").contains(number))
+                .flatMap(patient -> all.stream()
+                        .filter(resource -> is(resource, type)
+                                && resource.toString()
+                                        .contains(patient.path("id").asText())))
+                .toList();
+    }
+
+    private static boolean is(JsonNode resource, String type) {
+        return resource.path("resourceType").asText().equals(type);
+    }
+
+    private void search(RoutingContext context) {
+        ObjectNode bundle = FhirServer.JSON.createObjectNode().put("resourceType", "Bundle");
+        List.copyOf(resources.values()).stream()
+                .filter(resource -> is(resource, context.pathParam("type")))
+                .filter(resource -> context.request().formAttributes().entries().stream()
+                        .allMatch(parameter -> Stream.of(parameter.getValue().split(",", -1))
+                                .anyMatch(value -> matches(resource, parameter.getKey(), value))))
+                .forEach(resource ->
+                        bundle.withArrayProperty("entry").addObject().set("resource", resource));
+        context.end(bundle.toString());
+    }
+
+    private static boolean matches(JsonNode resource, String name, String value) {
+        return switch (name) {
+            case "_id" -> resource.path("id").asText().equals(value);
+            case "patient" -> resource.toString().contains("Patient/" + value);
+            case "identifier" ->
+                Stream.concat(resource.path("identifier").valueStream(), Stream.of(resource.path("masterIdentifier")))
+                        .anyMatch(number -> List.of(
+                                        number.path("value").asText(),
+                                        number.path("system").asText() + "|"
+                                                + number.path("value").asText())
+                                .contains(value));
+            default -> true;
+        };
+    }
+
+    private void write(RoutingContext context) {
+        List<JsonNode> entries =
+                json(context.body().asString()).path("entry").valueStream().toList();
+        List<String> issues = entries.stream()
+                .flatMap(entry -> StructureCheck.r4().check(entry.get("resource")).stream())
+                .map(String::valueOf)
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (entries.toString().contains("REFUSE")) {
+            issues.add("hospital-b: not this one");
+        }
+        ObjectNode answer = FhirServer.JSON
+                .createObjectNode()
+                .put("resourceType", issues.isEmpty() ? "Bundle" : "OperationOutcome");
+        issues.forEach(issue -> answer.withArrayProperty("issue").addObject().put("diagnostics", issue));
+        for (JsonNode entry : issues.isEmpty() ? entries : List.<JsonNode>of()) {
+            resources.put(entry.at("/request/url").asText(), (ObjectNode) entry.get("resource"));
+            answer.withArrayProperty("entry")
+                    .addObject()
+                    .putObject("response")
+                    .put("status", "200 OK")
+                    .put("location", entry.at("/request/url").asText() + "/_history/1");
+        }
+        writes.incrementAndGet();
+        if (mute.get()) {
+            context.request().connection().close();
+        } else {
+            context.response().setStatusCode(issues.isEmpty() ? 200 : 422).end(answer.toString());
+        }
+    }
+
+    static JsonNode json(String text) {
+        try {
+            return FhirServer.JSON.readTree(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
