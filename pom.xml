@@ -100,6 +100,7 @@
     <hikaricp.version>7.1.0</hikaricp.version>
     <jackson.version>2.22.4</jackson.version>
     <junit.version>5.14.4</junit.version>
+    <awssdk.version>2.59.7</awssdk.version>
     <kafka.version>4.3.1</kafka.version>
     <kubernetes-client.version>24.0.0</kubernetes-client.version>
     <log4j.version>2.26.1</log4j.version>
@@ -354,6 +355,31 @@
           <version>${vertx.version}</version>
           <type>pom</type>
           <scope>import</scope>
+        </dependency>
+        <!-- attachments; the JDK's HTTP client is enough -->
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>s3</artifactId>
+          <version>${awssdk.version}</version>
+          <exclusions>
+            <exclusion>
+              <groupId>software.amazon.awssdk</groupId>
+              <artifactId>apache-client</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>software.amazon.awssdk</groupId>
+              <artifactId>apache5-client</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>software.amazon.awssdk</groupId>
+              <artifactId>netty-nio-client</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>url-connection-client</artifactId>
+          <version>${awssdk.version}</version>
         </dependency>
         <!-- log -->
         <dependency>

@@ -121,7 +121,7 @@ ingress:
   tlsSecret: ""
   # Of nginx's controller: streams stay open, and are not held back until a buffer is full.
   annotations:
-    nginx.ingress.kubernetes.io/proxy-body-size: 10m
+    nginx.ingress.kubernetes.io/proxy-body-size: 100m
     nginx.ingress.kubernetes.io/proxy-buffering: "off"
     nginx.ingress.kubernetes.io/proxy-read-timeout: "3600"
     nginx.ingress.kubernetes.io/proxy-send-timeout: "3600"
@@ -134,6 +134,7 @@ networkPolicy:
   kafka: {ports: [9092], to: []}
   ledger: {ports: [9984, 9985], to: []}
   postgres: {ports: [5432], to: []}
+  s3: {ports: [443], to: []}
   issuers: {ports: [443], to: []}
   services: {ports: [443], to: []}
   webhooks: {ports: [443], to: []}

@@ -146,8 +146,9 @@ public final class Verify {
         require(pack.lanes <= consortium.lanes.size(), "it has more lanes than its consortium");
         require(!pack.proofs || consortium.ledger != null, "it has proofs, but its consortium file names no chain");
         Map<String, CardChange> valid = judgeLanes(pack, consortium, report);
+        Map<String, String> attachments = new HashMap<>();
         for (String card : pack.cards) {
-            judgeCard(pack, card, valid, report);
+            judgeCard(pack, card, valid, report).ifPresent(evidence -> attachments.put(card, evidence));
         }
         Map<String, List<CardChange>> ofCards = new HashMap<>();
         valid.values()
@@ -159,6 +160,7 @@ public final class Verify {
             long opened = changes.stream().filter(shown -> shown.content).count();
             report.lines.add(
                     "evidence on card %s: %,d of %,d changes with content".formatted(card, opened, changes.size()));
+            Optional.ofNullable(attachments.get(card)).ifPresent(report.lines::add);
             changes.forEach(shown -> report.lines.add(shown.line()));
         }
         return report;
@@ -245,18 +247,65 @@ public final class Verify {
         }
     }
 
-    /** The hash of each content must be the commitment of a valid change of this card. */
-    static void judgeCard(Pack pack, String card, Map<String, CardChange> valid, Report report) throws IOException {
+    /** How an entry names an attachment: its size, its hash, the hash of its encrypted bytes, and their key. */
+    static final Pattern ATTACHMENT = Pattern.compile(String.join(
+            "\\s*+",
+            "\"_(?:data|url)\"", ":", "\\{", "\"extension\"", ":", "\\[", "\\{",
+            "\"url\"", ":", "\"https://countersign\\.health/attachment\"", ",", "\"valueString\"", ":",
+            "\"([1-9][0-9]{0,8}) ([0-9a-f]{64}) [0-9a-f]{64} [0-9a-f]{64}\"", "\\}", "\\]", "\\}"));
+
+    /**
+     * The hash of each content must be the commitment of a valid change of this card. Returns what the pack shows of
+     * the card's attachments, if it has any.
+     */
+    static Optional<String> judgeCard(Pack pack, String card, Map<String, CardChange> valid, Report report)
+            throws IOException {
+        Set<String> named = new HashSet<>();
         List<String> flaws = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         long line = 0;
         try (Lines lines = pack.lines("cards/" + card + ".jsonl", Pack.LONGEST_CONTENT)) {
             for (byte[] json = lines.next(); json != null; json = lines.next()) {
                 line++;
-                contentFlaw(json, card, line, valid, seen).ifPresent(flaws::add);
+                Optional<String> flaw = contentFlaw(json, card, line, valid, seen);
+                flaw.ifPresent(flaws::add);
+                named.addAll(flaw.isEmpty() ? attachmentsOf(json) : List.of());
             }
         }
-        report.add("card %s: ".formatted(card), ", %,d contents".formatted(line - flaws.size()), flaws);
+        long contents = line - flaws.size();
+        long files = judgeAttachments(pack, card, named, flaws);
+        report.add("card %s: ".formatted(card), ", %,d contents".formatted(contents), flaws);
+        return Optional.of("evidence on card %s: %,d of %,d attachments".formatted(card, files, named.size()))
+                .filter(evidence -> !named.isEmpty());
+    }
+
+    /** The hashes of the attachments that the entries of a valid content name. */
+    static List<String> attachmentsOf(byte[] content) {
+        List<?> leaves = list(fields(readCanonical(content), "change", "leaves").get("leaves"));
+        List<String> hashes = new ArrayList<>();
+        for (int leaf = 0; leaf < leaves.size(); leaf += 7) {
+            String entry = new String(base64(tuple(leaves.get(leaf), 2).get(1), -1), StandardCharsets.ISO_8859_1);
+            ATTACHMENT.matcher(entry)
+                    .results()
+                    .filter(found -> Long.parseLong(found.group(1)) <= 100L << 20)
+                    .forEach(found -> hashes.add(found.group(2)));
+        }
+        return hashes;
+    }
+
+    /** Each file must have the hash in its name, and a valid content must name that. Returns how many do. */
+    static long judgeAttachments(Pack pack, String card, Set<String> named, List<String> flaws) throws IOException {
+        long files = 0;
+        for (String hash : pack.attachments.getOrDefault(card, new TreeSet<>())) {
+            if (!named.contains(hash)) {
+                flaws.add("attachment %s: %s".formatted(hash, explain("attachment-unknown")));
+            } else if (!pack.hash("attachments/" + card + "/" + hash).equals(hash)) {
+                flaws.add("attachment %s: %s".formatted(hash, explain("attachment-differs")));
+            } else {
+                files++;
+            }
+        }
+        return files;
     }
 
     static Optional<String> contentFlaw(
@@ -324,7 +373,10 @@ public final class Verify {
         private static final Pattern CARD =
                 Pattern.compile("cards/([0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12})\\.jsonl");
 
+        private static final Pattern FILE = Pattern.compile("attachments/([0-9a-f-]{36})/([0-9a-f]{64})");
+
         final TreeSet<String> cards = new TreeSet<>();
+        final Map<String, TreeSet<String>> attachments = new HashMap<>();
         final int lanes;
         final boolean proofs;
         private final ZipFile zip;
@@ -356,7 +408,7 @@ public final class Verify {
                 require(!proofs || names.contains("proofs/" + lane + ".jsonl"), "the proofs of a lane are missing");
             }
             Map<String, Object> description = new HashMap<>();
-            description.put("v", proofs ? 2L : 1L);
+            description.put("v", !attachments.isEmpty() ? 3L : proofs ? 2L : 1L);
             description.put("kind", "countersign-pack");
             description.put("lanes", (long) lanes);
             description.put("cards", List.copyOf(cards));
@@ -367,8 +419,11 @@ public final class Verify {
 
         private void place(String name) {
             Matcher card = CARD.matcher(name);
+            Matcher file = FILE.matcher(name);
             if (card.matches()) {
                 cards.add(card.group(1));
+            } else if (file.matches() && zip.getEntry("cards/" + file.group(1) + ".jsonl") != null) {
+                attachments.computeIfAbsent(file.group(1), first -> new TreeSet<>()).add(file.group(2));
             } else {
                 boolean known =
                         Set.of("pack.json", "consortium.json", "blocks.jsonl").contains(name)
@@ -383,6 +438,19 @@ public final class Verify {
                 byte[] bytes = in.readNBytes(LONGEST_DOCUMENT + 1);
                 require(bytes.length <= LONGEST_DOCUMENT, name + " is too long");
                 return bytes;
+            }
+        }
+
+        /** The SHA-256 of a file of any length. */
+        String hash(String name) throws IOException {
+            try (InputStream in = zip.getInputStream(zip.getEntry(name))) {
+                MessageDigest digest = MessageDigest.getInstance("SHA-256");
+                for (byte[] piece = in.readNBytes(1 << 16); piece.length > 0; piece = in.readNBytes(1 << 16)) {
+                    digest.update(piece);
+                }
+                return toHex(digest.digest());
+            } catch (GeneralSecurityException none) {
+                throw new IllegalStateException("every JDK has SHA-256", none);
             }
         }
 
@@ -705,7 +773,8 @@ public final class Verify {
             Set<String> contacts,
             List<?> signatures,
             byte[] signed) {
-        static final Set<String> KNOWN_FORMS = Set.of("consent", "erasure", "groups", "handover", "numbers");
+        static final Set<String> KNOWN_FORMS =
+                Set.of("attachments", "consent", "erasure", "groups", "handover", "numbers");
 
         static Amendment of(Object tree) {
             Map<String, Object> fields =
@@ -2957,6 +3026,8 @@ public final class Verify {
             Map.entry("proof-results", "the next block does not have this result at this place"),
             Map.entry("proof-refused", "the ledger's nodes rejected the transaction"),
             Map.entry("proof-surplus", "there is a proof for a transaction that is missing"),
+            Map.entry("attachment-unknown", "no valid content of the card names this file"),
+            Map.entry("attachment-differs", "the file does not match the hash in its entry"),
             Map.entry("content-unreadable", "the line is not a content in canonical JSON"),
             Map.entry("content-unknown", "the card has no valid change with this id"),
             Map.entry("content-repeated", "the pack has the content of this change twice"),

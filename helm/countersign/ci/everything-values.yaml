@@ -32,6 +32,8 @@ organizations:
         readers: 8
         migrator: {user: clinic_owner, password: {secret: clinic-database-owner, key: password}}
         timeouts: {connection: 6s, statement: 31s, lock: 32s, idleInTransaction: 2m, socket: 2m, start: 3m}
+    attachments:
+      s3: {bucket: clinic, region: eu-central-1, endpoint: "https://s3.clinic.example", accessKeyId: clinic, secretAccessKey: {secret: clinic-s3, key: secret}}
     validator:
       enabled: true
       replicas: 2
@@ -59,6 +61,7 @@ organizations:
     role: insurance
     keysSecret: insurer-keys
     store: {volume: {size: 5Gi, storageClass: fast}}
+    attachments: {claim: insurer-attachments}
     outbound:
       services: {clinic: "https://records.clinic.example"}
       local: {issuer: insurer-service, key: {secret: insurer-tokens, key: tokens.key}}

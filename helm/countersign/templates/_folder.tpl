@@ -60,6 +60,11 @@ projected:
         optional: true
         items: [{key: {{ .key }}.next, path: outbound/tokens.key.next}]
     {{- end }}
+    {{- with dig "attachments" "s3" "secretAccessKey" dict $program }}
+    - secret:
+        name: {{ .secret }}
+        items: [{key: {{ .key }}, path: s3/secret-access-key}]
+    {{- end }}
     {{- with dig "postgres" dict ($program.store | default dict) }}
     {{- with .password }}
     - secret:

@@ -130,6 +130,17 @@ store:
   {{- with .newRecord }}
   new-record: {{ . | quote }}
   {{- end }}
+  {{- if dig "attachments" "claim" "" . }}
+  attachments: {directory: /var/lib/countersign/attachments}
+  {{- end }}
+  {{- with dig "attachments" "s3" dict . }}
+  attachments:
+    s3:
+      {{- range $name, $value := omit . "secretAccessKey" }}
+      {{ kebabcase $name }}: {{ toJson $value }}
+      {{- end }}
+      secret-access-key-file: s3/secret-access-key
+  {{- end }}
   {{- if include "countersign.volume" . }}
   sqlite: {file: /var/lib/countersign/view.db}
   {{- else }}

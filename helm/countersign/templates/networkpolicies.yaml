@@ -27,6 +27,9 @@ spec:
 {{- if dig "webhooks" "enabled" false $program }}
 {{- $needs = append $needs ($policy.webhooks | default (dict "ports" (list 443))) }}
 {{- end }}
+{{- if dig "attachments" "s3" "" $program }}
+{{- $needs = append $needs ($policy.s3 | default (dict "ports" (list 443))) }}
+{{- end }}
 {{- if and $program.outbound (ne $program.kind "gateway") }}
 {{- $needs = append $needs $policy.services }}
 {{- end }}

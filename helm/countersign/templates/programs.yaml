@@ -76,7 +76,13 @@ spec:
             - {name: folder, mountPath: /etc/countersign, readOnly: true}
             - {name: data, mountPath: /var/lib/countersign}
             - {name: temporary, mountPath: /tmp}
+            {{- if dig "attachments" "claim" "" $program }}
+            - {name: attachments, mountPath: /var/lib/countersign/attachments}
+            {{- end }}
       volumes:
+        {{- with dig "attachments" "claim" "" $program }}
+        - {name: attachments, persistentVolumeClaim: {claimName: {{ toJson . }}}}
+        {{- end }}
         - name: folder
           {{- include "countersign.folder" $context | nindent 10 }}
         - {name: temporary, emptyDir: {}}

@@ -2,7 +2,7 @@
 import { counts, fingerprintOf, isDocument } from './amendment.js';
 import { base58, canonical, digest, isSigned, statement } from './hashes.js';
 
-const KNOWN_FORMS = ['consent', 'erasure', 'groups', 'handover', 'numbers'];
+const KNOWN_FORMS = ['attachments', 'consent', 'erasure', 'groups', 'handover', 'numbers'];
 
 /** A policy such as `all(role:insurance, any(role:medical))` over these parties; it fails if they cannot satisfy it. */
 function resolve(text, parties, author) {

@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 
 /** What the first version of the format does not have. It may be written once an {@link Amendment} names it. */
 public enum Form {
+    /** Entries that name files, which are kept outside the event log. */
+    ATTACHMENTS,
     /** Changes that name {@link Additions#readers}. */
     CONSENT,
     /** Changes that are an {@link Erasure}. */

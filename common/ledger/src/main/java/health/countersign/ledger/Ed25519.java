@@ -1,6 +1,5 @@
 package health.countersign.ledger;
 
-import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import health.countersign.domain.PublicKey;
 import health.countersign.domain.Signature;
 import health.countersign.domain.SignatureVerifier;
@@ -41,10 +40,7 @@ public final class Ed25519 implements SignatureVerifier {
 
     /** With Amazon Corretto's provider, where its native library loads. */
     public static Optional<Ed25519> ofCorretto() {
-        AmazonCorrettoCryptoProvider corretto = AmazonCorrettoCryptoProvider.INSTANCE;
-        return corretto.getLoadingError() == null && corretto.getService("Signature", "Ed25519") != null
-                ? Optional.of(new Ed25519(corretto))
-                : Optional.empty();
+        return NativeCrypto.of("Signature", "Ed25519").map(Ed25519::new);
     }
 
     /** With the JDK's own provider. */

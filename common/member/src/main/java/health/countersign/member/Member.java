@@ -11,6 +11,8 @@ import health.countersign.member.answer.Resources;
 import health.countersign.member.answer.ReviewDesk;
 import health.countersign.member.answer.Reviewer;
 import health.countersign.member.answer.TimeDesk;
+import health.countersign.member.attachment.AttachmentDesk;
+import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.cite.ClaimCitations;
 import health.countersign.member.emergency.EmergencyElsewhere;
 import health.countersign.member.erase.ReceiptDesk;
@@ -29,6 +31,7 @@ import health.countersign.member.regain.KeyDesk;
 import health.countersign.member.review.RuleBook;
 import health.countersign.member.seal.AppliedLanes;
 import health.countersign.member.seal.SealDesk;
+import health.countersign.member.store.AttachmentSettings;
 import health.countersign.member.store.Database;
 import health.countersign.member.store.MissingContents;
 import health.countersign.member.store.Proposals;
@@ -48,6 +51,7 @@ import health.countersign.member.view.OutcomeDesk;
 import health.countersign.member.view.Sentences;
 import health.countersign.platform.auth.Contacts;
 import health.countersign.platform.auth.Outbound;
+import health.countersign.platform.auth.OutboundClient;
 import health.countersign.platform.auth.OutboundSettings;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.log.EventConsumer;
@@ -85,6 +89,7 @@ public final class Member {
             Optional<OutboundSettings> outbound,
             FhirSettings fhir,
             Certificates certificates,
+            Optional<AttachmentSettings> attachments,
             Supplier<Future<List<String>>> away) {}
 
     private final Vertx vertx;
@@ -111,6 +116,8 @@ public final class Member {
     private final Reviewer reviewer;
     private final AmendmentDesk amendments;
     private final Contacts contacts;
+    private final AttachmentFiles files;
+    private final AttachmentDesk attachments;
     private EventConsumer consumer;
 
     public Member(Vertx vertx, MemberIdentity self, RuleBook rules, Tools tools) {
@@ -124,14 +131,11 @@ public final class Member {
         LostOutcomes lost = new LostOutcomes(tools.outcomesKept());
         this.reviewer = new Reviewer(self, rules, resources, lost, tools.clock());
         this.time = new TimeDesk(self.id(), tools.log());
-        this.lostOutcomes = new LostOutcomeDesk(
-                self,
-                new LostOutcomeDesk.Tools(vertx, work, tools.log(), tools.ledger(), arrivals, tools.clock()),
-                time,
-                lost);
+        this.lostOutcomes = new LostOutcomeDesk(self, toolsForLostOutcomes(), time, lost);
         this.catchUp = new CatchUp(vertx, work, self.id());
         this.logEnds = new LogEnds(tools.log(), self.document().lanes());
-        this.receipts = new ReceiptDesk(vertx, self, work, tools.log());
+        this.files = new AttachmentFiles(vertx, work, tools.attachments(), tools.clock());
+        this.receipts = new ReceiptDesk(vertx, self, work, tools.log(), files);
         this.keys = new KeyDesk(self, new KeyDesk.Tools(vertx, work, tools.log(), arrivals), reviewer, receipts::hear);
         AppliedLanes lanes = new AppliedLanes(work, self.document().lanes());
         this.seals = new SealDesk(self, work, lanes, tools.log());
@@ -145,11 +149,21 @@ public final class Member {
         this.joiner = new CardJoiner(vertx, self, work, submitter);
         this.reminder = new Reminder(vertx, self, work, tools.log());
         this.contacts = new Contacts(self.id(), self::epoch);
-        ClaimCitations citations = ClaimCitations.of(vertx, self, work, outbound(), Scopes.CITE);
-        MemberApi.Way way = new MemberApi.Way(citations, submitter);
+        this.attachments = new AttachmentDesk(self, toolsForAttachments(), reviewer, submitter);
+        MemberApi.Way way = new MemberApi.Way(ClaimCitations.of(vertx, self, work, outbound(), Scopes.CITE), submitter);
         Sentences sentences = new Sentences(rules.catalogue());
         this.api = new MemberApi(insideOfApi(way, sentences));
-        this.fhir = new FhirApi(new FhirApi.Inside(self, work, way, arrivals, tools.clock(), sentences), tools.fhir());
+        this.fhir = new FhirApi(
+                new FhirApi.Inside(self, work, way, arrivals, tools.clock(), sentences, files), tools.fhir());
+    }
+
+    private LostOutcomeDesk.Tools toolsForLostOutcomes() {
+        return new LostOutcomeDesk.Tools(vertx, work, tools.log(), tools.ledger(), arrivals, tools.clock());
+    }
+
+    private AttachmentDesk.Tools toolsForAttachments() {
+        Optional<OutboundClient> client = outbound().map(way -> new OutboundClient(vertx, way, Scopes.ATTACHMENTS, 0));
+        return new AttachmentDesk.Tools(vertx, work, files, client, tools.clock());
     }
 
     private MemberApi.Inside insideOfApi(MemberApi.Way way, Sentences sentences) {
@@ -166,7 +180,8 @@ public final class Member {
                 tools.clock(),
                 sentences,
                 amendments,
-                tools.certificates());
+                tools.certificates(),
+                files);
     }
 
     /**
@@ -203,6 +218,7 @@ public final class Member {
                     keys.start(group + ".keys", () -> catchUp.state() == CatchUp.State.CURRENT);
                     amendments.start();
                     receipts.start();
+                    attachments.start();
                     submitter.start();
                     reminder.start(joined::lanes);
                     return null;
@@ -265,6 +281,7 @@ public final class Member {
         repeater.stop();
         joiner.stop();
         receipts.stop();
+        attachments.stop();
         reminder.stop();
         submitter.stop();
         lostOutcomes.stop();
@@ -272,7 +289,8 @@ public final class Member {
         Future<Void> left = consumer == null ? Future.succeededFuture() : consumer.close();
         return Future.join(left, keys.stop(), amendments.stop())
                 .<Void>mapEmpty()
-                .eventually(fhir::stop);
+                .eventually(fhir::stop)
+                .onComplete(either -> files.close());
     }
 
     /** Why this service signs nothing, if that is so. */

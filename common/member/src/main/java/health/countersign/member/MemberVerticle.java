@@ -3,6 +3,7 @@ package health.countersign.member;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
+import health.countersign.member.fhir.FhirApi;
 import health.countersign.member.fhir.OutcomeForm;
 import health.countersign.member.http.Certificates;
 import health.countersign.member.http.Gate;
@@ -23,7 +24,6 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -155,27 +155,28 @@ public final class MemberVerticle extends VerticleBase {
                         () -> vertx.executeBlocking(() -> member.mute(), false)
                                 .compose(why ->
                                         why.map(Future::<Void>failedFuture).orElseGet(Future::succeededFuture)));
-        Duration outcomesKept = settings.kafka().retention();
-        member = new Member(
-                vertx,
-                self,
-                rules,
-                new Member.Tools(
-                        database,
-                        log,
-                        outcomesKept,
-                        ledger,
-                        platform.clock(),
-                        settings.auth().outbound(),
-                        settings.fhir(),
-                        new Certificates(settings.http(), settings.kafka()),
-                        platform.health()::away));
+
+        member = new Member(vertx, self, rules, tools());
         return member;
     }
 
+    private Member.Tools tools() {
+        return new Member.Tools(
+                database,
+                log,
+                settings.kafka().retention(),
+                ledger,
+                platform.clock(),
+                settings.auth().outbound(),
+                settings.fhir(),
+                new Certificates(settings.http(), settings.kafka()),
+                settings.store().files(),
+                platform.health()::away);
+    }
+
     private Future<HttpServer> serve(Member member, Authenticator authenticator) {
-        Router router =
-                HttpApi.router(vertx, settings.http(), Map.of("/fhir", new OutcomeForm()), platform.health()::away);
+        Router router = HttpApi.router(
+                vertx, settings.http(), Map.of("/fhir", new OutcomeForm()), platform.health()::away, FhirApi::body);
         member.mountOpen(router, SmartConfiguration.of(settings.auth()));
         platform.health().observe("issuers", authenticator::available);
         authenticator.follow(member.contacts());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.Village.House;
 import health.countersign.member.answer.Resources;
+import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.cite.ClaimCitations;
 import health.countersign.member.fhir.FhirApi;
 import health.countersign.member.fhir.FhirSettings;
@@ -42,6 +43,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -104,7 +106,14 @@ class FhirPatienceTest {
         Submitter submitter = new Submitter(vertx, work, author, log, arrivals, () -> 0);
         Way way = new Way(ClaimCitations.none(house.self(), work), submitter);
         return new FhirApi(
-                new FhirApi.Inside(house.self(), work, way, arrivals, this::now, new Sentences(Map.of())),
+                new FhirApi.Inside(
+                        house.self(),
+                        work,
+                        way,
+                        arrivals,
+                        this::now,
+                        new Sentences(Map.of()),
+                        new AttachmentFiles(vertx, work, Optional.empty(), this::now)),
                 Settings.of(FhirSettings.class, Map.of()));
     }
 

@@ -35,6 +35,8 @@ public enum RefusalReason {
     TYPE_UNSUPPORTED("No section holds entries of this type."),
     CITATION_FALSE("A citation does not belong to the change that it cites."),
     CITATION_UNCONFIRMED("A citation shows a change that is not confirmed, nor required by this one."),
+    ATTACHMENT_UNREADABLE("The file of an attachment is not what its entry says."),
+    ATTACHMENT_NOT_KEPT("The organization has no place for the files of attachments."),
     REVIEW_FAILED("The change could not be judged; in doubt it is refused.");
 
     private final String code = name().toLowerCase(Locale.ROOT).replace('_', '-');

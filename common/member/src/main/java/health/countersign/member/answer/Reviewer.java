@@ -18,6 +18,7 @@ import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.review.ReviewVerdict;
 import health.countersign.member.review.RuleBook;
 import health.countersign.member.store.Answers;
+import health.countersign.member.store.Attachments;
 import health.countersign.member.store.Changes;
 import health.countersign.member.store.ContentState;
 import health.countersign.member.store.Entries;
@@ -47,6 +48,7 @@ public final class Reviewer {
     private final Resources resources;
     private final LostOutcomes lost;
     private final InstantSource clock;
+    private volatile Runnable filesWanted = () -> {};
 
     /** @param resources the parsed entries that reviews share; touched by the store's writer only */
     public Reviewer(MemberIdentity self, RuleBook book, Resources resources, LostOutcomes lost, InstantSource clock) {
@@ -200,9 +202,31 @@ public final class Reviewer {
         }
         proposals.content(proposal.id(), ContentState.OPEN);
         boolean flawless = verdict.approves() && verdict.remarks().isEmpty();
-        return flawless || !isTooSoon(session, proposal)
-                ? say(session, proposal, Basis.CONTENT, verdict)
-                : Optional.empty();
+        if (!flawless && isTooSoon(session, proposal)) {
+            return Optional.empty();
+        }
+        return (verdict.approves() && opened.content().hasAttachments()
+                        ? withFiles(session, proposal, verdict)
+                        : Optional.of(verdict))
+                .flatMap(whole -> say(session, proposal, Basis.CONTENT, whole));
+    }
+
+    /** An approval says that this organization has checked its own copy of each file; until then there is none. */
+    private Optional<ReviewVerdict> withFiles(Session session, Proposal proposal, ReviewVerdict approval) {
+        return switch (new Attachments(session).of(proposal.id())) {
+            case HELD -> Optional.of(approval);
+            case UNREADABLE -> Optional.of(refusal(RefusalReason.ATTACHMENT_UNREADABLE));
+            case UNKEPT -> Optional.of(refusal(RefusalReason.ATTACHMENT_NOT_KEPT));
+            case WANTED -> {
+                filesWanted.run();
+                yield Optional.empty();
+            }
+        };
+    }
+
+    /** The listener is told, on the store's writer, that an answer waits for a file */
+    public void whenFilesAreWanted(Runnable listener) {
+        filesWanted = listener;
     }
 
     /** What a change builds on may be among what is on its way here. It is reviewed again when that has come. */
@@ -232,6 +256,10 @@ public final class Reviewer {
 
     /** In doubt a change is refused: a rule that breaks on a hostile content must not stop the lane. */
     private ReviewVerdict judge(Session session, Proposal proposal, Reading.Opened opened) {
+        if (opened.content().hasAttachments()
+                && !rules(session, proposal.header()).epoch().allows(Form.ATTACHMENTS)) {
+            return refusal(RefusalReason.FORM_NOT_AGREED);
+        }
         try {
             return isConsented(session, proposal, opened)
                     ? new ContentReview(self, book, session, resources).review(proposal.header(), opened)

@@ -105,6 +105,12 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
         return Stream.concat(entries.stream().map(Entry::name), facts.stream());
     }
 
+    /** Whether an entry names an {@link Attachment}. */
+    public boolean hasAttachments() {
+        return entries.stream()
+                .anyMatch(entry -> !Attachment.in(entry.body().array()).isEmpty());
+    }
+
     /** The plain text that is encrypted. */
     public byte[] bytes() {
         return CanonicalJson.bytes(Map.of(

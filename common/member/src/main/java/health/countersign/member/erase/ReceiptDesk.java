@@ -4,6 +4,7 @@ import health.countersign.domain.ErasureReceipt;
 import health.countersign.domain.Event;
 import health.countersign.domain.Form;
 import health.countersign.domain.Signature;
+import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.Work;
 import health.countersign.member.keys.OrganizationKeys;
@@ -18,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the store's files rewritten after an erasure, then signs the receipt; keeps the receipts of all holders. Lives on
- * the organization's event loop.
+ * After an erasure, has the files of attachments deleted and those of the store rewritten, then signs the receipt;
+ * keeps the receipts of all holders. Lives on the organization's event loop.
  */
 public final class ReceiptDesk {
 
@@ -31,6 +32,7 @@ public final class ReceiptDesk {
     private final MemberIdentity self;
     private final Work work;
     private final EventLog log;
+    private final AttachmentFiles files;
     private Future<?> looking = Future.succeededFuture();
 
     /** The log may have lost receipts that it had shown: at the start, and when it has lost the end of a lane. */
@@ -39,7 +41,8 @@ public final class ReceiptDesk {
     private long looks;
     private long timer = -1;
 
-    public ReceiptDesk(Vertx vertx, MemberIdentity self, Work work, EventLog log) {
+    public ReceiptDesk(Vertx vertx, MemberIdentity self, Work work, EventLog log, AttachmentFiles files) {
+        this.files = files;
         this.vertx = vertx;
         this.self = self;
         this.work = work;
@@ -92,7 +95,8 @@ public final class ReceiptDesk {
         return work.readCommitted(session -> new Erasures(session).unscrubbed())
                 .compose(duties -> duties.isEmpty()
                         ? Future.succeededFuture(false)
-                        : work.scrub()
+                        : files.sweep()
+                                .compose(v -> work.scrub())
                                 .compose(v -> work.write(session -> {
                                     duties.forEach(new Erasures(session)::scrubbed);
                                     return true;

@@ -45,7 +45,7 @@ final class AsyncApi {
         writer.follow(change, 0)
                 .compose(fate -> recorded(caller, change, purpose).map(fate))
                 .compose(fate -> answer(context, caller, fate))
-                .compose(answer -> FhirAnswer.send(context, answer))
+                .compose(answer -> requests.send(context, answer))
                 .onFailure(context::fail);
     }
 

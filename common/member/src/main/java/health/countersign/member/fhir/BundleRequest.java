@@ -76,6 +76,16 @@ record BundleRequest(Sender sender, Kind kind, String text, List<Entry> entries)
             return new Entry(fullUrl, sentId, method, url, unless, match, resource, Optional.of(problem));
         }
 
+        /** The same with another resource. */
+        Entry with(byte[] other) {
+            return new Entry(fullUrl, sentId, method, url, unless, match, Optional.of(other), wrong);
+        }
+
+        /** The same when nothing of it is left to write. */
+        Entry answered() {
+            return new Entry(fullUrl, sentId, "GET", url, Optional.empty(), Optional.empty(), Optional.empty(), wrong);
+        }
+
         /** Where nothing else does, its place in this very Bundle says which entry it is if that comes again. */
         private Entry orNamed(String place) {
             return sentId.isEmpty() && !SourceId.isAddress(fullUrl)

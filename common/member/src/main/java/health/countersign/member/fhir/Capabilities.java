@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What FHIR clients can do here, as a CapabilityStatement: from the tables that answer them. */
 final class Capabilities {
@@ -105,6 +106,8 @@ final class Capabilities {
         ArrayNode parameters = rest.putArray("searchParam");
         OF_RESULTS.forEach(
                 (name, type) -> parameters.addObject().put("name", name).put("type", type));
+        ArrayNode ofFiles = resources.addObject().put("type", Binaries.TYPE).putArray("interaction");
+        Stream.of("read", "create").forEach(code -> ofFiles.addObject().put("code", code));
         return statement;
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
+import health.countersign.member.content.Attachment;
 import health.countersign.member.review.FhirJson;
 import health.countersign.member.review.FhirReference;
 import health.countersign.member.review.FoundReference;
@@ -22,6 +23,9 @@ final class EntryContent {
         ObjectNode content = ((ObjectNode) resource).objectNode();
         content.setAll((ObjectNode) resource);
         content.remove("id");
+        if (content.findValue("_data") != null) {
+            content = withoutFiles(content.deepCopy());
+        }
         if (resource.path(META) instanceof ObjectNode meta) {
             ObjectNode others = meta.objectNode();
             others.setAll(meta);
@@ -31,6 +35,16 @@ final class EntryContent {
             } else {
                 content.set(META, others);
             }
+        }
+        return content;
+    }
+
+    /** The same bytes are the same attachment, in whichever file they are kept. */
+    private static ObjectNode withoutFiles(ObjectNode content) {
+        for (JsonNode holder : content.findParents("_data")) {
+            Attachment.of(holder.at("/_data/extension/0/valueString").asText())
+                    .ifPresent(attachment -> ((ObjectNode) holder)
+                            .put("_data", attachment.plain().hex()));
         }
         return content;
     }

@@ -2,6 +2,7 @@ package health.countersign.member.fhir;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.Subset;
+import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.http.CrossOrigin;
 import health.countersign.member.http.MemberApi.Way;
 import health.countersign.member.http.ReadRecorder;
@@ -12,9 +13,11 @@ import health.countersign.member.view.ProposalReport;
 import health.countersign.member.view.Sentences;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.Answer;
+import health.countersign.platform.http.HttpApi;
 import health.countersign.platform.http.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -32,24 +35,42 @@ public final class FhirApi {
     private final FhirWriteApi write;
     private final AsyncApi async;
     private final Operations operations;
+    private final BinaryApi binaries;
 
     /** What the endpoints lead to. */
     public record Inside(
-            MemberIdentity self, Work work, Way way, Arrivals arrivals, InstantSource clock, Sentences sentences) {}
+            MemberIdentity self,
+            Work work,
+            Way way,
+            Arrivals arrivals,
+            InstantSource clock,
+            Sentences sentences,
+            AttachmentFiles files) {}
 
     public FhirApi(Inside inside, FhirSettings settings) {
         this.settings = settings;
         Work work = inside.work();
-        this.requests = new FhirRequests(inside.self().id(), settings, inside.clock());
+        this.requests = new FhirRequests(inside.self().id(), settings, inside.clock(), new Downloads(inside.files()));
         this.capabilities = new Capabilities(inside.self(), settings.validation());
         ReadRecorder recorder = new ReadRecorder(work, inside.clock());
         this.read = new FhirReadApi(inside.self(), work, requests, recorder);
         Fates fates = new Fates(new ProposalReport(inside.self(), inside.sentences()));
         FhirWriter writer = new FhirWriter(inside.self(), work, inside.way(), inside.arrivals(), inside.clock(), fates);
-        this.write =
-                new FhirWriteApi(work, requests, writer, read, new FhirWriteApi.Tools(recorder, check, inside.clock()));
+        Uploads uploads = new Uploads(inside.self(), work, inside.files());
+        AttachmentIntake attachments = new AttachmentIntake(work, inside.files(), uploads);
+        this.binaries = new BinaryApi(work, requests, inside.files(), uploads, recorder);
+        this.write = new FhirWriteApi(
+                work, requests, writer, read, new FhirWriteApi.Tools(recorder, check, inside.clock(), attachments));
         this.async = new AsyncApi(work, requests, writer, recorder);
         this.operations = new Operations(work, requests, read, check);
+    }
+
+    /** How the body of a request is read: resources have attachments in them, and a Binary may be a stream. */
+    public static HttpApi.Body body(HttpServerRequest request) {
+        if (BinaryApi.isStream(request)) {
+            return HttpApi.Body.STREAM;
+        }
+        return request.path().startsWith("/fhir") ? HttpApi.Body.BASE64 : HttpApi.Body.USUAL;
     }
 
     /** Loads what the settings want for validation. */
@@ -73,6 +94,7 @@ public final class FhirApi {
         async.mount(router);
         operations.mount(router);
         NotSupported.mount(router, requests);
+        binaries.mount(router);
         read.mount(router);
         write.mount(router);
     }

@@ -67,7 +67,7 @@ final class FhirReadApi {
                         requests.baseUrl(context),
                         Purpose.of(context.request()))
                 .compose(result -> work.compute(() -> answer(result, known)))
-                .compose(answer -> FhirAnswer.send(context, answer));
+                .compose(answer -> requests.send(context, answer));
     }
 
     /**

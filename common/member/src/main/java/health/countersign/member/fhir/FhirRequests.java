@@ -6,11 +6,13 @@ import health.countersign.member.fhir.BundleRequest.Sender;
 import health.countersign.member.http.Requests;
 import health.countersign.member.review.SectionTable;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.Gzip;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.Purpose;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URI;
@@ -29,8 +31,10 @@ final class FhirRequests {
     private final OrganizationId self;
     private final FhirSettings settings;
     private final InstantSource clock;
+    private final Downloads downloads;
 
-    FhirRequests(OrganizationId self, FhirSettings settings, InstantSource clock) {
+    FhirRequests(OrganizationId self, FhirSettings settings, InstantSource clock, Downloads downloads) {
+        this.downloads = downloads;
         this.self = self;
         this.settings = settings;
         this.clock = clock;
@@ -38,6 +42,13 @@ final class FhirRequests {
 
     /** A caller of this organization itself, who takes JSON. */
     Caller caller(RoutingContext context) {
+        Caller caller = callerOfAnyFormat(context);
+        requireJsonAccepted(context.request());
+        return caller;
+    }
+
+    /** The same where the answer may be a file. */
+    Caller callerOfAnyFormat(RoutingContext context) {
         Caller caller = Bearer.caller(context);
         if (!caller.organization().equals(self)) {
             throw Problems.forbidden("Only callers of " + self + " may use this service.")
@@ -47,7 +58,6 @@ final class FhirRequests {
             throw Problems.forbidden("The token has no scope for FHIR resources.")
                     .exception();
         }
-        requireJsonAccepted(context.request());
         return caller;
     }
 
@@ -90,6 +100,11 @@ final class FhirRequests {
                             "Resources are available as application/fhir+json only.")
                     .exception();
         }
+    }
+
+    /** Sends an answer that may hold resources: their attachments are put back into them. */
+    Future<Void> send(RoutingContext context, Answer answer) {
+        return downloads.send(context, answer);
     }
 
     /** The type in the path. */

@@ -44,6 +44,7 @@ final class FhirWriteApi {
     private final ReadRecorder recorder;
     private final BaseCheck check;
     private final InstantSource clock;
+    private final AttachmentIntake attachments;
 
     FhirWriteApi(Work work, FhirRequests requests, FhirWriter writer, FhirReadApi reads, Tools tools) {
         this.work = work;
@@ -53,10 +54,11 @@ final class FhirWriteApi {
         this.recorder = tools.recorder();
         this.check = tools.check();
         this.clock = tools.clock();
+        this.attachments = tools.attachments();
     }
 
     /** What else it takes to answer. */
-    record Tools(ReadRecorder recorder, BaseCheck check, InstantSource clock) {}
+    record Tools(ReadRecorder recorder, BaseCheck check, InstantSource clock, AttachmentIntake attachments) {}
 
     /** A Bundle that was written, and what is answered to its entries. */
     private record Done(BundleRequest bundle, BundlePlan plan, BundleRun run, Map<Integer, ObjectNode> answers) {}
@@ -94,9 +96,10 @@ final class FhirWriteApi {
     private void write(RoutingContext context, Callable<BundleRequest> reading) {
         work.compute(reading)
                 .compose(this::patched)
-                .compose(this::checked)
-                .compose(bundle -> written(bundle, ATTEMPTS))
-                .compose(this::read)
+                .compose(attachments::take)
+                .compose(taken -> checked(taken.bundle())
+                        .compose(bundle -> written(bundle, ATTEMPTS))
+                        .compose(done -> read(done, taken.answers())))
                 .compose(done -> recorded(done)
                         .compose(v ->
                                 done.run().isUndecided() ? writer.away() : Future.succeededFuture(List.<String>of()))
@@ -173,8 +176,9 @@ final class FhirWriteApi {
     }
 
     /** Reads come after all that is written. */
-    private Future<Done> read(Done done) {
+    private Future<Done> read(Done done, Map<Integer, ObjectNode> binaries) {
         Map<Integer, ObjectNode> answers = new HashMap<>(done.answers());
+        answers.putAll(binaries);
         List<Placement> placements = done.plan().placements();
         List<Entry> entries = done.bundle().entries();
         List<Integer> places = IntStream.range(0, entries.size()).boxed().toList();
@@ -182,7 +186,7 @@ final class FhirWriteApi {
         places.forEach(place -> placements.get(place).same().ifPresent(same -> answers.put(place, answers.get(same))));
         return BundleRun.inTurn(
                         places.stream()
-                                .filter(place -> entries.get(place).isRead())
+                                .filter(place -> entries.get(place).isRead() && !binaries.containsKey(place))
                                 .toList(),
                         place -> read(done.bundle().sender(), entries.get(place))
                                 .map(answer -> {
@@ -244,9 +248,9 @@ final class FhirWriteApi {
     }
 
     /** Whoever has no answer may send the request again, and meets the same changes. */
-    private static Future<Void> send(RoutingContext context, Done done, Answer answer) {
+    private Future<Void> send(RoutingContext context, Done done, Answer answer) {
         boolean gone = context.response().closed();
-        return answer.send(context).onSuccess(v -> {
+        return requests.send(context, answer).onSuccess(v -> {
             if (!gone) {
                 done.run().answered();
             }

@@ -3,6 +3,7 @@ package health.countersign.member.http;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.ledger.Ledger;
 import health.countersign.member.amend.AmendmentDesk;
+import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.cite.ClaimCitations;
 import health.countersign.member.emergency.EmergencyElsewhere;
 import health.countersign.member.identity.Arrivals;
@@ -33,6 +34,7 @@ public final class MemberApi {
     private final EpochApi epochs;
     private final ErasureApi erasures;
     private final EmergencyApi emergencies;
+    private final AttachmentApi attachments;
 
     /** What submissions go through. */
     public record Way(ClaimCitations citations, Submitter submitter) {}
@@ -51,7 +53,8 @@ public final class MemberApi {
             InstantSource clock,
             Sentences sentences,
             AmendmentDesk amendments,
-            Certificates certificates) {}
+            Certificates certificates,
+            AttachmentFiles files) {}
 
     public MemberApi(Inside inside) {
         MemberIdentity self = inside.self();
@@ -70,6 +73,7 @@ public final class MemberApi {
         this.epochs = new EpochApi(self, work, inside.amendments());
         this.erasures = new ErasureApi(inside, recorder);
         this.emergencies = new EmergencyApi(inside, recorder);
+        this.attachments = new AttachmentApi(self, work, inside.files());
     }
 
     /** The OpenAPI document of all endpoints. */
@@ -102,5 +106,6 @@ public final class MemberApi {
         epochs.mount(router);
         erasures.mount(router);
         emergencies.mount(router);
+        attachments.mount(router);
     }
 }

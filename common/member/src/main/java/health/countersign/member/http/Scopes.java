@@ -20,5 +20,8 @@ public final class Scopes {
     /** To have a card opened in an emergency; for services of other organizations. */
     public static final String EMERGENCY = "emergencies:write";
 
+    /** To fetch the encrypted files of attachments; for services of other organizations. */
+    public static final String ATTACHMENTS = "attachments:read";
+
     private Scopes() {}
 }

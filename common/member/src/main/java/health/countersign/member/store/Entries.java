@@ -42,6 +42,7 @@ public final class Entries {
     public void add(Proposal proposal, Content content) {
         Header header = proposal.header();
         add(proposal.id(), header.card(), header.section(), content.entries());
+        new Attachments(session).add(proposal, content);
     }
 
     void add(ChangeId change, CardId card, Section section, List<Content.Entry> entries) {

@@ -23,6 +23,7 @@ public final class Erasers {
 
     /** For each table a statement whose one parameter is the card. */
     private static final Map<String, String> STATEMENTS = new TreeMap<>(Map.ofEntries(
+            Map.entry("attachments", "DELETE FROM attachments WHERE ord IN " + MARKED),
             Map.entry("entries", "DELETE FROM entries WHERE ord IN " + MARKED),
             Map.entry("current_entries", "DELETE FROM current_entries WHERE ord IN " + MARKED),
             Map.entry("resources", "DELETE FROM resources WHERE ord IN " + MARKED),
@@ -34,6 +35,9 @@ public final class Erasers {
             // What the others remember is only an id, and keeps a request that comes again from being written again.
             Map.entry(
                     "idempotency", "DELETE FROM idempotency WHERE key LIKE 'fhir %' AND change_id IN " + MARKED_IDS)));
+
+    /** Takes the keys from the table {@code loose_files}, and has the files deleted. */
+    private static final String FILES = LooseFiles.dueAtOnce(" FROM attachments WHERE ord IN " + MARKED);
 
     /** For each table a statement whose parameters are card and section. */
     private static final Map<String, String> OF_SECTION = Map.of(
@@ -48,7 +52,8 @@ public final class Erasers {
 
     /** The tables that have an eraser. */
     static Set<String> tables() {
-        return Stream.concat(STATEMENTS.keySet().stream(), OF_SECTION.keySet().stream())
+        return Stream.of(STATEMENTS.keySet(), OF_SECTION.keySet(), Set.of("loose_files"))
+                .flatMap(Set::stream)
                 .collect(Collectors.toSet());
     }
 
@@ -68,6 +73,7 @@ public final class Erasers {
                 .filter(stored -> stored.header().erasure().isEmpty() && erasures.cover(stored.header()))
                 .toList();
         covered.forEach(this::mark);
+        session.update(FILES, card.value());
         STATEMENTS.values().forEach(statement -> session.update(statement, card.value()));
         for (Section section : erasure.header().erases()) {
             OF_SECTION.values().forEach(statement -> session.update(statement, card.value(), section.wire()));

@@ -16,8 +16,13 @@ import java.util.Optional;
  *
  * @param newRecord the day, such as {@code 2031-05-04}, on which a new record of who read what may begin although there
  *     was one before
+ * @param attachments where their files are; with SQLite in a directory beside the record of reads, unless this is set
  */
-public record StoreSettings(Optional<File> sqlite, Optional<PostgresSettings> postgres, Optional<String> newRecord) {
+public record StoreSettings(
+        Optional<File> sqlite,
+        Optional<PostgresSettings> postgres,
+        Optional<String> newRecord,
+        Optional<AttachmentSettings> attachments) {
     public StoreSettings {
         newRecord.ifPresent(StoreSettings::day);
         if (sqlite.isPresent() == postgres.isPresent()) {
@@ -66,6 +71,13 @@ public record StoreSettings(Optional<File> sqlite, Optional<PostgresSettings> po
         }
     }
 
+    /** Where the files of attachments are; nowhere if the view is in PostgreSQL and nothing is set. */
+    public Optional<AttachmentSettings> files() {
+        return attachments.or(() -> sqlite.map(view -> view.reads()
+                        .resolveSibling("attachments-of-" + view.file().getFileName()))
+                .map(directory -> new AttachmentSettings(Optional.of(directory), Optional.empty())));
+    }
+
     /** Somebody may forget the setting, and lose the record much later. */
     boolean mayBeginRecord() {
         LocalDate today = WallClock.system().instant().atOffset(ZoneOffset.UTC).toLocalDate();
@@ -76,10 +88,11 @@ public record StoreSettings(Optional<File> sqlite, Optional<PostgresSettings> po
     }
 
     public static StoreSettings sqlite(Path file, Durability durability) {
-        return new StoreSettings(Optional.of(new File(file, durability)), Optional.empty(), Optional.empty());
+        return new StoreSettings(
+                Optional.of(new File(file, durability)), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public static StoreSettings postgres(PostgresSettings settings) {
-        return new StoreSettings(Optional.empty(), Optional.of(settings), Optional.empty());
+        return new StoreSettings(Optional.empty(), Optional.of(settings), Optional.empty(), Optional.empty());
     }
 }

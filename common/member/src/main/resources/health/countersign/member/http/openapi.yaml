@@ -397,6 +397,31 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         default: {$ref: "#/components/responses/Problem"}
 
+  /v1/attachments/{file}:
+    get:
+      operationId: getEncryptedAttachment
+      tags: [Cards]
+      summary: Fetch the encrypted file of an attachment
+      description: |
+        For services of organizations that read the section of an entry which names the file. People and their programs
+        read attachments at `/fhir/Binary/{file}`.
+      security: [{token: ["attachments:read"]}]
+      parameters:
+        - name: file
+          in: path
+          required: true
+          description: The SHA-256 of the encrypted bytes.
+          schema: {type: string, pattern: '^[0-9a-f]{64}$'}
+          example: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+      responses:
+        "200":
+          description: The encrypted bytes.
+          content: {application/octet-stream: {}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
   /v1/cards/{card}/reads/{organization}:
     parameters:
       - $ref: "#/components/parameters/Card"

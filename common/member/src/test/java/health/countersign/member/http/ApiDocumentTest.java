@@ -26,6 +26,7 @@ class ApiDocumentTest {
                 null,
                 null,
                 null,
+                null,
                 null));
         api.mountOpen(router);
         api.mount(router);

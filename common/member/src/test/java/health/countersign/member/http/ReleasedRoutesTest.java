@@ -32,10 +32,11 @@ class ReleasedRoutesTest {
     void everyRouteOfReleasedVersionsIsStillThere(Vertx vertx) throws Exception {
         Router router = Router.router(vertx);
         new MemberApi(new MemberApi.Inside(
-                        null, null, WAY, new MemberApi.Elsewhere(null, null), null, null, null, null, null, null))
+                        null, null, WAY, new MemberApi.Elsewhere(null, null), null, null, null, null, null, null, null))
                 .mount(router);
         FhirApi fhir = new FhirApi(
-                new FhirApi.Inside(hospital(), null, WAY, null, null, null), Settings.of(FhirSettings.class, Map.of()));
+                new FhirApi.Inside(hospital(), null, WAY, null, null, null, null),
+                Settings.of(FhirSettings.class, Map.of()));
         fhir.mountOpen(router, Optional.empty());
         fhir.mount(router);
 

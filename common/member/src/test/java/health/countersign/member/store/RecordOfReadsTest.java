@@ -63,7 +63,8 @@ class RecordOfReadsTest {
             }
         }
 
-        StoreSettings told = new StoreSettings(empty.sqlite(), Optional.empty(), Optional.of(today()));
+        StoreSettings told =
+                new StoreSettings(empty.sqlite(), Optional.empty(), Optional.of(today()), Optional.empty());
         open(told, RecordOfReadsTest::sealAndConfirm);
     }
 
@@ -107,7 +108,7 @@ class RecordOfReadsTest {
     }
 
     private StoreSettings told(String day) {
-        return new StoreSettings(settings.sqlite(), Optional.empty(), Optional.of(day));
+        return new StoreSettings(settings.sqlite(), Optional.empty(), Optional.of(day), Optional.empty());
     }
 
     private static String today() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Digest;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
@@ -344,5 +345,19 @@ abstract class StoreContract extends ResourceContract {
     private static Void keep(Session session, Once.Key key, Made made, long now) {
         new Once(session).keep(key, made, any -> true, now);
         return null;
+    }
+
+    @Test
+    void aLooseFileIsDueWhenItsTimeIsOverAndNoSooner() throws Exception {
+        Digest file = Digest.of(new byte[1]);
+        write(session -> {
+            new LooseFiles(session).add(file, Instant.ofEpochMilli(100));
+            new Attachments(session).release(Instant.ofEpochMilli(100));
+            assertThat(new Attachments(session).wanted(Instant.ofEpochMilli(100), true, 1))
+                    .isEmpty();
+            assertThat(new LooseFiles(session).due(Instant.ofEpochMilli(99))).isEmpty();
+            assertThat(new LooseFiles(session).due(Instant.ofEpochMilli(101))).containsExactly(file);
+            return null;
+        });
     }
 }

@@ -6,11 +6,13 @@ import health.countersign.platform.client.BoundedClient.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.streams.ReadStream;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Asks the services of other organizations, with a token for each. */
 public final class OutboundClient {
@@ -60,16 +62,33 @@ public final class OutboundClient {
                 (uri, token) -> client.post(uri, authorized(Map.of("content-type", "application/json"), token), json));
     }
 
+    /** Gives what a service that is known answers with 200 to a reader, which bounds it. */
+    public Future<Void> download(
+            OrganizationId service, String path, Function<ReadStream<Buffer>, Future<Void>> reader) {
+        return token(service)
+                .compose(token -> client.download(
+                        uri(service, path), authorized(Map.of(), token), status -> heard(service, status), reader));
+    }
+
     private Future<Reply> send(OrganizationId service, String path, BiFunction<String, String, Future<Reply>> request) {
-        String uri = address(service).orElseThrow().toString().replaceAll("/+$", "") + path;
-        return tokens.at(service)
-                .recover(failure -> failed("cannot get a token for its service", failure))
+        String uri = uri(service, path);
+        return token(service)
                 .compose(token -> request.apply(uri, token).recover(failure -> failed("no response", failure)))
-                .onSuccess(reply -> {
-                    if (reply.status() == UNAUTHENTICATED) {
-                        tokens.forget(service);
-                    }
-                });
+                .onSuccess(reply -> heard(service, reply.status()));
+    }
+
+    private String uri(OrganizationId service, String path) {
+        return address(service).orElseThrow().toString().replaceAll("/+$", "") + path;
+    }
+
+    private Future<String> token(OrganizationId service) {
+        return tokens.at(service).recover(failure -> failed("cannot get a token for its service", failure));
+    }
+
+    private void heard(OrganizationId service, int status) {
+        if (status == UNAUTHENTICATED) {
+            tokens.forget(service);
+        }
     }
 
     private static Map<String, String> authorized(Map<String, String> headers, String token) {

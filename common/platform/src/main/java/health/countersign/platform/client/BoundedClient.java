@@ -11,14 +11,19 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.streams.ReadStream;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
 
 /** Sends requests to programs that others run: no redirects, no long waits, no long answers. */
 public final class BoundedClient {
     private static final int CONNECTIONS = 32;
+    private static final int SILENCE_SECONDS = 30;
 
+    private final Vertx vertx;
     private final HttpClient client;
     private final Duration timeout;
     private final int mostBytes;
@@ -29,6 +34,7 @@ public final class BoundedClient {
      */
     public BoundedClient(Vertx vertx, Duration timeout, int mostBytes) {
         HttpClientOptions options = new HttpClientOptions().setConnectTimeout((int) timeout.toMillis());
+        this.vertx = vertx;
         this.client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));
         this.timeout = timeout;
         this.mostBytes = mostBytes;
@@ -43,6 +49,33 @@ public final class BoundedClient {
 
     public Future<Reply> post(String uri, Map<String, String> headers, Buffer body) {
         return send(HttpMethod.POST, uri, headers, body);
+    }
+
+    /**
+     * Gives a long answer to a reader, which bounds it; here only silence is bounded. Fails unless the status is 200.
+     *
+     * @param status hears it in any case
+     */
+    public Future<Void> download(
+            String uri,
+            Map<String, String> headers,
+            IntConsumer status,
+            Function<ReadStream<Buffer>, Future<Void>> reader) {
+        RequestOptions options = new RequestOptions().setAbsoluteURI(uri).setFollowRedirects(false);
+        headers.forEach(options::putHeader);
+        HttpClient own = vertx.createHttpClient(new HttpClientOptions()
+                .setConnectTimeout((int) timeout.toMillis())
+                .setReadIdleTimeout(SILENCE_SECONDS));
+        return own.request(options)
+                .compose(request -> request.send()
+                        .compose(response -> {
+                            status.accept(response.statusCode());
+                            return response.statusCode() == 200
+                                    ? reader.apply(response.pause())
+                                    : Future.failedFuture("HTTP status " + response.statusCode());
+                        })
+                        .onFailure(failure -> request.reset()))
+                .eventually(own::close);
     }
 
     public Future<Void> close() {

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -74,6 +75,26 @@ public final class HttpApi {
      */
     public static Router router(
             Vertx vertx, HttpSettings settings, Map<String, ProblemForm> forms, Supplier<Future<List<String>>> away) {
+        return router(vertx, settings, forms, away, request -> Body.USUAL);
+    }
+
+    /** How the body of a request is read. */
+    public enum Body {
+        /** As a whole, up to the limit of the settings. */
+        USUAL,
+        /** As a whole, with room for that many bytes in base64. */
+        BASE64,
+        /** Not at all: its route gets a paused request, and bounds it. */
+        STREAM
+    }
+
+    /** The same for a service that takes files. */
+    public static Router router(
+            Vertx vertx,
+            HttpSettings settings,
+            Map<String, ProblemForm> forms,
+            Supplier<Future<List<String>>> away,
+            Function<HttpServerRequest, Body> bodies) {
         Router router = Router.router(vertx);
         for (int status : UNROUTED) {
             router.errorHandler(status, HttpApi::fail);
@@ -88,7 +109,19 @@ public final class HttpApi {
                     begin(context, settings);
                 })
                 .failureHandler(HttpApi::fail);
-        router.route().handler(BodyHandler.create(false).setBodyLimit(settings.bodyLimit()));
+        BodyHandler usual = BodyHandler.create(false).setBodyLimit(settings.bodyLimit());
+        int wideLimit = (int) Math.min(settings.bodyLimit() * 3L / 2, Integer.MAX_VALUE);
+        BodyHandler wide = BodyHandler.create(false).setBodyLimit(wideLimit);
+        router.route().handler(context -> {
+            switch (bodies.apply(context.request())) {
+                case USUAL -> usual.handle(context);
+                case BASE64 -> wide.handle(context.put(BODY_LIMIT, wideLimit));
+                case STREAM -> {
+                    context.request().pause();
+                    context.next();
+                }
+            }
+        });
         return router;
     }
 

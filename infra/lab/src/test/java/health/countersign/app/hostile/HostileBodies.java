@@ -7,7 +7,7 @@ import java.util.Map;
 /** Bodies that are no JSON, or JSON that different readers read differently, by what is wrong with them. */
 final class HostileBodies {
     private static final int DEEP = 100_000;
-    private static final int LARGE = 11_000_000;
+    private static final int LARGE = 16_000_000;
     private static final String ENTRY = "{\"reason\":\"x\",\"entries\":[{\"resource\":%s}]}";
 
     private HostileBodies() {}

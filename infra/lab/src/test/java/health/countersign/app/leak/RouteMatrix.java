@@ -106,6 +106,7 @@ public final class RouteMatrix {
     private void addErasures() {
         known.put("POST /v1/cards/:card/emergency", this::emergency);
         known.put("POST /v1/cards/:card/erasures", () -> cards("/erasures", HttpMethod.POST, parties -> 400));
+        known.put("GET /v1/attachments/:file", () -> own(HttpMethod.GET, "/v1/attachments/" + "ab".repeat(32), 403));
         known.put("GET /v1/erasures", () -> own(HttpMethod.GET, "/v1/erasures", 200));
         known.put(
                 "POST /v1/erasures/:change/answer",

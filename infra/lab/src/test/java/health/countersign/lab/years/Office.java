@@ -140,7 +140,7 @@ record Office(String id, Path directory, int port) {
         return LocalTokens.of(new ConsortiumFiles(directory));
     }
 
-    private String token() {
+    String token() {
         return issuer().token(new OrganizationId(id), "clerk", Scopes.ALL);
     }
 

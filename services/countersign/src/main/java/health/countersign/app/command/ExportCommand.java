@@ -6,6 +6,7 @@ import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
 import health.countersign.app.console.Progress;
+import health.countersign.app.proof.AttachmentFetcher;
 import health.countersign.app.proof.ContentFetcher;
 import health.countersign.app.proof.PackExport;
 import health.countersign.app.proof.PackWriter;
@@ -138,7 +139,7 @@ public final class ExportCommand implements Callable<Integer> {
         try (Progress progress = console.progress("cards read", wanted.size())) {
             for (CardId card : wanted) {
                 ContentFetcher.Opened opened = CallerOptions.reached(service, () -> fetcher.open(card));
-                export.card(card, opened.contents());
+                export.card(card, opened.contents(), new AttachmentFetcher(service, caller.token())::fetch);
                 console.line("card %s: %,d contents, %,d closed to this organization"
                         .formatted(card, opened.contents().size(), opened.closed()));
                 progress.step();

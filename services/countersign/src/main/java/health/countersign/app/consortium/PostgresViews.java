@@ -26,6 +26,8 @@ public final class PostgresViews {
     /** What the settings of an organization's service say of it. */
     public static Map<String, Object> settings(OrganizationId organization, String url) {
         return Map.of(
+                "attachments",
+                Map.of("directory", "attachments"),
                 "postgres",
                 Map.of(
                         "url",

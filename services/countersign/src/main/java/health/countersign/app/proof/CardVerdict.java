@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param contents that are
  * @param changes of the card that stand, with content or without
  */
-public record CardVerdict(CardId card, long contents, List<Flaw> flaws, List<ChangeEvidence> changes) {
+public record CardVerdict(
+        CardId card, long contents, List<Flaw> flaws, List<ChangeEvidence> changes, AttachmentVerdict attachments) {
     public CardVerdict {
         flaws = List.copyOf(flaws);
         changes = List.copyOf(changes);
@@ -42,7 +43,7 @@ public record CardVerdict(CardId card, long contents, List<Flaw> flaws, List<Cha
     }
 
     public boolean stands() {
-        return flaws.isEmpty();
+        return flaws.isEmpty() && attachments.flaws().isEmpty();
     }
 
     /** As a person reads it: one line, and one for each flaw. */
@@ -50,6 +51,7 @@ public record CardVerdict(CardId card, long contents, List<Flaw> flaws, List<Cha
         List<String> lines = new ArrayList<>();
         lines.add("card %s: %s, %,d contents".formatted(card, stands() ? "valid" : "INVALID", contents));
         flaws.forEach(flaw -> lines.add("  " + flaw.text()));
+        attachments.flaws().forEach(flaw -> lines.add("  " + flaw));
         return lines;
     }
 
@@ -57,6 +59,10 @@ public record CardVerdict(CardId card, long contents, List<Flaw> flaws, List<Cha
     List<String> evidence() {
         List<String> lines = new ArrayList<>();
         lines.add("evidence on card %s: %,d of %,d changes with content".formatted(card, contents, changes.size()));
+        if (attachments.named() > 0) {
+            lines.add("evidence on card %s: %,d of %,d attachments"
+                    .formatted(card, attachments.files(), attachments.named()));
+        }
         changes.forEach(change -> lines.add(change.line()));
         return lines;
     }
@@ -68,6 +74,9 @@ public record CardVerdict(CardId card, long contents, List<Flaw> flaws, List<Cha
         tree.put("stands", stands());
         tree.put("flaws", flaws.stream().<Object>map(Flaw::tree).toList());
         tree.put("changes", changes.stream().<Object>map(ChangeEvidence::tree).toList());
+        if (!attachments.isEmpty()) {
+            tree.put("attachments", attachments.tree());
+        }
         return tree;
     }
 }

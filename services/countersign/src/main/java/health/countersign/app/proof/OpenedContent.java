@@ -7,9 +7,11 @@ import health.countersign.domain.ContentCommitment;
 import health.countersign.domain.Digest;
 import health.countersign.domain.Fields;
 import health.countersign.domain.MerkleTree;
+import health.countersign.member.content.Attachment;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * A change's whole content, as anyone can hash it to the commitment in the change's header. All leaves are there, so no
@@ -50,6 +52,15 @@ public record OpenedContent(ChangeId change, List<Leaf> leaves) {
         return ContentCommitment.of(leaves.stream()
                 .map(leaf -> MerkleTree.leaf(leaf.random().array(), leaf.value().array()))
                 .toList());
+    }
+
+    /** What its entries name. */
+    public List<Attachment> attachments() {
+        return IntStream.range(0, leaves.size() / Citation.LEAVES_PER_ENTRY)
+                .mapToObj(entry ->
+                        leaves.get(entry * Citation.LEAVES_PER_ENTRY).value().array())
+                .flatMap(body -> Attachment.in(body).stream().map(Attachment.Named::attachment))
+                .toList();
     }
 
     /** The content as it stands in a pack. */

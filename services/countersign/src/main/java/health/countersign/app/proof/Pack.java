@@ -2,13 +2,17 @@ package health.countersign.app.proof;
 
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
+import health.countersign.domain.Digest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,6 +28,8 @@ public final class Pack implements AutoCloseable {
     private final ZipFile zip;
     private final NavigableSet<CardId> cards = new TreeSet<>();
     private final Set<String> names = new HashSet<>();
+
+    private final Map<String, NavigableSet<String>> attachments = new HashMap<>();
 
     private Pack(ZipFile zip) {
         this.zip = zip;
@@ -84,8 +90,13 @@ public final class Pack implements AutoCloseable {
 
     private void place(String name) {
         Matcher card = PackFormat.CARD.matcher(name);
+        Matcher attachment = PackFormat.ATTACHMENT.matcher(name);
         if (card.matches()) {
             cards.add(new CardId(card.group(1)));
+        } else if (attachment.matches() && zip.getEntry("cards/%s.jsonl".formatted(attachment.group(1))) != null) {
+            attachments
+                    .computeIfAbsent(attachment.group(1), first -> new TreeSet<>())
+                    .add(attachment.group(2));
         } else if (!name.equals(PackFormat.DESCRIPTION)
                 && !name.equals(PackFormat.CONSORTIUM)
                 && !name.equals(PackFormat.BLOCKS)
@@ -97,7 +108,8 @@ public final class Pack implements AutoCloseable {
 
     /** The description repeats what the names say; a pack is written in one way only. */
     private void checkDescription() throws IOException {
-        byte[] expected = CanonicalJson.bytes(PackFormat.description(lanes(), cards, hasProofs()));
+        byte[] expected =
+                CanonicalJson.bytes(PackFormat.description(lanes(), cards, hasProofs(), !attachments.isEmpty()));
         if (!Arrays.equals(document(PackFormat.DESCRIPTION), expected)) {
             throw new MalformedPackException("pack.json does not match the files in it, or has another version");
         }
@@ -145,6 +157,17 @@ public final class Pack implements AutoCloseable {
     /** The contents of a card. */
     PackLines card(CardId card) throws IOException {
         return lines(PackFormat.card(card), PackFormat.LONGEST_CONTENT);
+    }
+
+    /** The digests that the names of a card's attachments claim, ascending. */
+    List<Digest> attachments(CardId card) {
+        return attachments.getOrDefault(card.value(), new TreeSet<>()).stream()
+                .map(Digest::new)
+                .toList();
+    }
+
+    InputStream attachment(CardId card, Digest plain) throws IOException {
+        return stream(PackFormat.attachment(card, plain));
     }
 
     private PackLines lines(String name, int longest) throws IOException {

@@ -122,7 +122,7 @@ public final class PackAudit {
         List<CardVerdict> cards = new ArrayList<>();
         for (CardId card : cards()) {
             try (PackLines lines = pack.card(card)) {
-                cards.add(new PackCardVerifier(card, changes.getOrDefault(card, List.of())).verify(lines));
+                cards.add(new PackCardVerifier(card, changes.getOrDefault(card, List.of())).verify(pack, lines));
             }
         }
         return cards;

@@ -4,6 +4,7 @@ import health.countersign.app.proof.CardVerdict.Flaw;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Digest;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.Section;
 import health.countersign.json.MalformedJsonException;
@@ -25,6 +26,7 @@ final class PackCardVerifier {
     private final Map<ChangeId, ChangeEvidence> changes = new LinkedHashMap<>();
     private final Set<ChangeId> seen = new HashSet<>();
     private final List<Flaw> flaws = new ArrayList<>();
+    private final Set<Digest> attachments = new HashSet<>();
     private long line;
     private long good;
 
@@ -39,12 +41,13 @@ final class PackCardVerifier {
         }
     }
 
-    CardVerdict verify(PackLines lines) throws IOException {
+    CardVerdict verify(Pack pack, PackLines lines) throws IOException {
         for (Optional<byte[]> next = lines.next(); next.isPresent(); next = lines.next()) {
             line++;
             verify(next.get());
         }
-        return new CardVerdict(card, good, flaws, List.copyOf(changes.values()));
+        return new CardVerdict(
+                card, good, flaws, List.copyOf(changes.values()), AttachmentVerdict.of(pack, card, attachments));
     }
 
     private void verify(byte[] json) {
@@ -63,6 +66,7 @@ final class PackCardVerifier {
             flaw(Optional.of(change), "commitment", "the content does not match the hash in the change");
         } else {
             good++;
+            read.get().attachments().forEach(named -> attachments.add(named.plain()));
             changes.put(change, known.withContent());
         }
     }

@@ -9,10 +9,13 @@ import health.countersign.ledger.Transaction;
 import health.countersign.ledger.tendermint.CommittedBlock;
 import health.countersign.ledger.tendermint.TendermintNode;
 import health.countersign.ledger.tendermint.TransactionProof;
+import health.countersign.member.content.Attachment;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
 /** Writes lanes, proofs and contents into a pack. Blocks, and keeps some hundred ledger blocks in memory. */
@@ -32,11 +35,18 @@ public final class PackExport {
         proofs = Optional.of(node);
     }
 
-    /** Adds the contents of a card that an organization may read. */
-    public void card(CardId card, List<OpenedContent> contents) throws IOException {
+    /**
+     * Adds the contents of a card that an organization may read.
+     *
+     * @param fetch writes the bytes of an attachment into a file
+     */
+    public void card(CardId card, List<OpenedContent> contents, BiConsumer<Attachment, Path> fetch) throws IOException {
         pack.open(card);
         for (OpenedContent content : contents) {
             pack.add(card, content);
+            content.attachments()
+                    .forEach(
+                            named -> pack.attachment(card, named.plain()).ifPresent(file -> fetch.accept(named, file)));
         }
     }
 

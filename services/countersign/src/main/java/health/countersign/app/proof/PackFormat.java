@@ -1,6 +1,7 @@
 package health.countersign.app.proof;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.Digest;
 import health.countersign.json.JsonLimits;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,9 @@ final class PackFormat {
     /** Of a pack with proofs that a chain's validators committed the transactions. */
     static final long VERSION_WITH_PROOFS = 2;
 
+    /** Of a pack with the files of attachments, with proofs or without. */
+    static final long VERSION_WITH_ATTACHMENTS = 3;
+
     static final String DESCRIPTION = "pack.json";
     static final String CONSORTIUM = "consortium.json";
     static final Pattern LANE = Pattern.compile("lanes/(0|[1-9][0-9]{0,2})\\.jsonl");
@@ -23,6 +27,8 @@ final class PackFormat {
     static final Pattern PROOFS = Pattern.compile("proofs/(0|[1-9][0-9]{0,2})\\.jsonl");
     static final Pattern CARD =
             Pattern.compile("cards/([0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12})\\.jsonl");
+
+    static final Pattern ATTACHMENT = Pattern.compile("attachments/([0-9a-f-]{36})/([0-9a-f]{64})");
 
     /** Entries of the zip. */
     static final int MOST_FILES = 100_000;
@@ -59,10 +65,16 @@ final class PackFormat {
         return "cards/%s.jsonl".formatted(card);
     }
 
+    /** @param plain the SHA-256 of its bytes */
+    static String attachment(CardId card, Digest plain) {
+        return "attachments/%s/%s".formatted(card, plain);
+    }
+
     /** What {@link #DESCRIPTION} says of a pack with so many lanes and these cards, with proofs or without. */
-    static Map<String, Object> description(int lanes, NavigableSet<CardId> cards, boolean proofs) {
+    static Map<String, Object> description(int lanes, NavigableSet<CardId> cards, boolean proofs, boolean attachments) {
         Map<String, Object> tree = new LinkedHashMap<>();
-        tree.put("v", proofs ? VERSION_WITH_PROOFS : VERSION);
+        long withoutAttachments = proofs ? VERSION_WITH_PROOFS : VERSION;
+        tree.put("v", attachments ? VERSION_WITH_ATTACHMENTS : withoutAttachments);
         tree.put("kind", KIND);
         tree.put("lanes", (long) lanes);
         tree.put("cards", List.<Object>copyOf(cards.stream().map(CardId::value).toList()));

@@ -2,6 +2,7 @@ package health.countersign.app.proof;
 
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
+import health.countersign.domain.Digest;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.tendermint.BlockProof;
 import health.countersign.ledger.tendermint.TransactionProof;
@@ -16,7 +17,10 @@ import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -32,6 +36,7 @@ public final class PackWriter implements AutoCloseable {
     private final List<OutputStream> lanes = new ArrayList<>();
     private final List<OutputStream> proofs = new ArrayList<>();
     private final TreeMap<CardId, OutputStream> cards = new TreeMap<>();
+    private final Set<String> attachments = new TreeSet<>();
 
     /**
      * Begins a pack.
@@ -82,6 +87,13 @@ public final class PackWriter implements AutoCloseable {
         line(cards.get(card), CanonicalJson.bytes(content.tree()));
     }
 
+    /** Where an attachment of a card that was opened is to be written, unless it is there already. */
+    public Optional<Path> attachment(CardId card, Digest plain) {
+        return Optional.of(PackFormat.attachment(card, plain))
+                .filter(attachments::add)
+                .map(this::place);
+    }
+
     /** Whether a pack may take the place of this file: it is one, or empty. */
     public static boolean replaces(Path file) throws IOException {
         try (InputStream there = Files.newInputStream(file)) {
@@ -95,8 +107,8 @@ public final class PackWriter implements AutoCloseable {
         closeFiles();
         Path draft = Files.createTempFile(directory, "pack-", ".zip"); // only its owner may read contents
         try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(draft)))) {
-            byte[] description = CanonicalJson.bytes(
-                    PackFormat.description(lanes.size(), cards.navigableKeySet(), !proofs.isEmpty()));
+            byte[] description = CanonicalJson.bytes(PackFormat.description(
+                    lanes.size(), cards.navigableKeySet(), !proofs.isEmpty(), !attachments.isEmpty()));
             entry(zip, PackFormat.DESCRIPTION).write(description);
             entry(zip, PackFormat.CONSORTIUM).write(consortium);
             for (int lane = 0; lane < lanes.size(); lane++) {
@@ -110,6 +122,9 @@ public final class PackWriter implements AutoCloseable {
             }
             for (CardId card : cards.keySet()) {
                 copy(zip, PackFormat.card(card));
+            }
+            for (String attachment : attachments) {
+                copy(zip, attachment);
             }
         }
         Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

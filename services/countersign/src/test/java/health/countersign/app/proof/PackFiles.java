@@ -66,7 +66,7 @@ final class PackFiles {
         }
         return put(
                 "pack.json",
-                CanonicalJson.bytes(PackFormat.description(lanes, cards, files.containsKey(PackFormat.BLOCKS))));
+                CanonicalJson.bytes(PackFormat.description(lanes, cards, files.containsKey(PackFormat.BLOCKS), false)));
     }
 
     /** Changes the lines of a file. */

@@ -1,0 +1,243 @@
+package health.countersign.member.attachment;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.Digest;
+import health.countersign.member.content.Attachment;
+import health.countersign.member.identity.Work;
+import health.countersign.member.store.AttachmentSettings;
+import health.countersign.member.store.Attachments;
+import health.countersign.member.store.Attachments.State;
+import health.countersign.member.store.LooseFiles;
+import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.Problems;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.streams.ReadStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes files in and gives them out, encrypted in between, with a few pieces in memory. Lives on one event loop. */
+public final class AttachmentFiles {
+    /** How long a file is kept that no entry names yet. */
+    private static final Duration LOOSE = Duration.ofDays(1);
+
+    private static final int THREADS = 4;
+    private static final long LONGEST_MINUTES = 30;
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final Logger LOG = LoggerFactory.getLogger(AttachmentFiles.class);
+
+    private final Work work;
+    private final InstantSource clock;
+    private final Optional<FileStore> store;
+    private final WorkerExecutor workers;
+    private final Bytes secret = newKey();
+
+    /** @param settings without them this organization keeps no files */
+    public AttachmentFiles(Vertx vertx, Work work, Optional<AttachmentSettings> settings, InstantSource clock) {
+        this.work = work;
+        this.clock = clock;
+        this.store = settings.map(FileStore::open);
+        this.workers = vertx.createSharedWorkerExecutor("attachments", THREADS, LONGEST_MINUTES, TimeUnit.MINUTES);
+    }
+
+    /** What a step with the store may do. */
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /** Whether this organization has somewhere to keep files; if not, none can come in. */
+    public boolean areKept() {
+        return store.isPresent();
+    }
+
+    /** The answer to a file beyond {@link Attachment#MAX_BYTES}. */
+    public static Problem tooLarge() {
+        return Problems.tooLarge("A Binary can have at most 100 MiB.");
+    }
+
+    /** Keeps what a paused stream brings, for a day unless an entry names it. */
+    public Future<Attachment> keep(ReadStream<Buffer> plain) {
+        return keep(newKey(), taker -> Pieces.read(plain, Attachment.MAX_BYTES, taker));
+    }
+
+    /** The same for bytes of a request; if that comes again, so does the attachment, and no second file is kept. */
+    public Future<Attachment> keep(byte[] plain, String request) {
+        return work.compute(() ->
+                        Digest.of(secret.array(), Digest.of(plain).bytes(), request.getBytes(StandardCharsets.UTF_8)))
+                .compose(key -> keep(Bytes.of(key.bytes()), taker -> {
+                    Future<Void> taken = Future.succeededFuture();
+                    for (int at = 0; at < plain.length; at += FileCipher.PIECE) {
+                        int from = at;
+                        taken = taken.compose(v -> taker.apply(
+                                Arrays.copyOfRange(plain, from, Math.min(plain.length, from + FileCipher.PIECE))));
+                    }
+                    return taken;
+                }));
+    }
+
+    private Future<Attachment> keep(Bytes key, Function<Function<byte[], Future<Void>>, Future<Void>> pieces) {
+        IncomingFile file = new IncomingFile(store.orElseThrow());
+        FileCipher cipher = new FileCipher(key);
+        Hashing plain = new Hashing();
+        return pieces.apply(piece -> run(() -> {
+                    plain.add(piece);
+                    file.add(cipher.encrypt(piece));
+                }))
+                .compose(v -> plain.bytes() == 0
+                        ? Future.failedFuture(
+                                Problems.malformed("The Binary is empty.").exception())
+                        : call(() -> new Attachment(plain.bytes(), plain.end(), file.keep(Optional.empty()), key)))
+                .eventually(() -> run(file::close))
+                .recover(AttachmentFiles::storeFailed)
+                .compose(kept -> work.write(session -> {
+                    new LooseFiles(session).add(kept.file(), clock.instant().plus(LOOSE));
+                    return kept;
+                }));
+    }
+
+    /** Keeps the encrypted bytes that another organization sends, if they are the file. */
+    Future<Void> receive(Attachment attachment, ReadStream<Buffer> encrypted) {
+        IncomingFile file = new IncomingFile(store.orElseThrow());
+        return Pieces.read(
+                        encrypted, FileCipher.encryptedLength(attachment.size()), piece -> run(() -> file.add(piece)))
+                .compose(v -> run(() -> file.keep(Optional.of(attachment.file()))))
+                .eventually(() -> run(file::close));
+    }
+
+    /** Reads all of this organization's copy: is it there, and is it what the entry says? */
+    Future<State> check(Attachment attachment) {
+        return store.isEmpty()
+                ? Future.succeededFuture(State.UNKEPT)
+                : call(() -> FileCheck.of(store.get(), attachment));
+    }
+
+    /** Whether a file is here; if not, it is fetched again. */
+    public Future<Boolean> has(Digest file) {
+        return call(() -> store.isPresent() && store.get().has(file))
+                .recover(AttachmentFiles::storeFailed)
+                .compose(here ->
+                        here ? Future.succeededFuture(true) : fetchAgain(file).map(false));
+    }
+
+    /** Gives the plain bytes of a file that is here, piece after piece; fails before a piece that has changed. */
+    public Future<Void> read(Attachment attachment, Function<byte[], Future<Void>> taker) {
+        FileCipher cipher = new FileCipher(attachment.key());
+        AtomicLong left = new AtomicLong(attachment.size());
+        return read(
+                attachment.file(),
+                taker,
+                file -> left.get() <= 0 ? new byte[0] : cipher.decrypt(file, left.getAndAdd(-FileCipher.PIECE)));
+    }
+
+    /** The same with its bytes as they are kept; whoever takes them checks them. */
+    public Future<Void> readEncrypted(Digest file, Function<byte[], Future<Void>> taker) {
+        return read(file, taker, bytes -> bytes.readNBytes(FileCipher.PIECE));
+    }
+
+    /** Reads a piece; none at the end. */
+    private interface Next {
+        byte[] of(InputStream file) throws IOException;
+    }
+
+    private Future<Void> read(Digest name, Function<byte[], Future<Void>> taker, Next next) {
+        return call(() -> store.orElseThrow().read(name))
+                .recover(failure -> unreadable(name, failure))
+                .compose(file -> pass(
+                                () -> call(() -> next.of(file)).recover(failure -> unreadable(name, failure)), taker)
+                        .eventually(() -> run(file::close)));
+    }
+
+    private static Future<Void> pass(Supplier<Future<byte[]>> pieces, Function<byte[], Future<Void>> taker) {
+        return pieces.get()
+                .compose(piece -> piece.length == 0
+                        ? Future.succeededFuture()
+                        : taker.apply(piece).compose(v -> pass(pieces, taker)));
+    }
+
+    private <T> Future<T> unreadable(Digest file, Throwable failure) {
+        if (!(failure instanceof DamagedFileException || failure instanceof NoSuchFileException)) {
+            return storeFailed(failure);
+        }
+        LOG.atError().addKeyValue("file", file).log("the file of an attachment is damaged or gone; fetching it again");
+        return fetchAgain(file).compose(v -> Future.failedFuture(notHere().exception()));
+    }
+
+    /** The answer while a file is on its way. */
+    public static Problem notHere() {
+        return Problem.of(
+                        503,
+                        "attachment-missing",
+                        "Attachment not here yet",
+                        "This service has no good copy of the file, and is fetching one. Try again.")
+                .retry();
+    }
+
+    private Future<Void> fetchAgain(Digest file) {
+        return work.write(session -> {
+            new Attachments(session).lost(file);
+            return null;
+        });
+    }
+
+    /** Deletes the files that are due and that no entry names. */
+    public Future<Void> sweep() {
+        return work.write(session -> new LooseFiles(session).due(clock.instant()))
+                .compose(due -> due.isEmpty() || store.isEmpty()
+                        ? Future.succeededFuture()
+                        : run(() -> {
+                                    for (Digest file : due) {
+                                        store.get().delete(file);
+                                    }
+                                })
+                                .compose(v -> work.write(session -> {
+                                    due.forEach(new LooseFiles(session)::deleted);
+                                    return null;
+                                })));
+    }
+
+    public void close() {
+        store.ifPresent(FileStore::close);
+    }
+
+    private static <T> Future<T> storeFailed(Throwable failure) {
+        if (!(failure instanceof IOException)) {
+            return Future.failedFuture(failure);
+        }
+        LOG.atWarn().addKeyValue("failure", failure.toString()).log("failed to keep or read the file of an attachment");
+        return Future.failedFuture(Problems.unavailable("The store of attachments fails. Try again later.")
+                .exception());
+    }
+
+    private Future<Void> run(Step step) {
+        return call(() -> {
+            step.run();
+            return null;
+        });
+    }
+
+    private <T> Future<T> call(Callable<T> step) {
+        return workers.executeBlocking(step, false);
+    }
+
+    private static Bytes newKey() {
+        byte[] key = new byte[FileCipher.KEY];
+        RANDOM.nextBytes(key);
+        return Bytes.of(key);
+    }
+}

@@ -1,0 +1,12 @@
+package health.countersign.member.attachment;
+
+import java.io.IOException;
+
+/** Bytes that are not those of the file. */
+final class DamagedFileException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    DamagedFileException() {
+        super("the bytes are not those of the file");
+    }
+}

@@ -1,0 +1,102 @@
+package health.countersign.member.attachment;
+
+import health.countersign.domain.Digest;
+import health.countersign.member.store.AttachmentSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** Files in a bucket of S3, or of a server that speaks it. */
+final class S3Store implements FileStore {
+    private static final int NOT_FOUND = 404;
+
+    private final String bucket;
+    private final S3Client client;
+
+    /** Credentials come from the settings alone, and nothing is sent that only Amazon's servers understand. */
+    S3Store(AttachmentSettings.S3 settings) {
+        S3ClientBuilder builder = S3Client.builder()
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .region(Region.of(settings.region()))
+                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(
+                        settings.accessKeyId(), settings.secretAccessKey().reveal())))
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false)
+                        .pathStyleAccessEnabled(settings.endpoint().isPresent()));
+        settings.endpoint().ifPresent(builder::endpointOverride);
+        this.bucket = settings.bucket();
+        this.client = builder.build();
+    }
+
+    @Override
+    public Path scratch() throws IOException {
+        return Files.createTempFile("countersign-", ".part");
+    }
+
+    /** Reads it back: there are servers that confirm one thing and keep another. */
+    @Override
+    public void put(Digest name, Path scratch) throws IOException {
+        call(
+                name,
+                () -> client.putObject(
+                        request -> request.bucket(bucket).key(name.hex()), RequestBody.fromFile(scratch)));
+        try (InputStream kept = read(name)) {
+            if (!Hashing.of(kept).equals(name)) {
+                throw new IOException("the S3 server gives back other bytes than it was given");
+            }
+        }
+    }
+
+    @Override
+    public boolean has(Digest name) throws IOException {
+        try {
+            call(name, () -> client.headObject(request -> request.bucket(bucket).key(name.hex())));
+            return true;
+        } catch (NoSuchFileException none) {
+            return false;
+        }
+    }
+
+    @Override
+    public InputStream read(Digest name) throws IOException {
+        return call(
+                name, () -> client.getObject(request -> request.bucket(bucket).key(name.hex())));
+    }
+
+    @Override
+    public void delete(Digest name) throws IOException {
+        call(name, () -> client.deleteObject(request -> request.bucket(bucket).key(name.hex())));
+    }
+
+    private static <T> T call(Digest name, Supplier<T> request) throws IOException {
+        try {
+            return request.get();
+        } catch (SdkException failed) {
+            boolean none = failed instanceof S3Exception s3
+                    && s3.statusCode() == NOT_FOUND
+                    && !(failed instanceof NoSuchBucketException);
+            throw none ? new NoSuchFileException(name.hex()) : new IOException("S3: " + failed.getMessage(), failed);
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,76 @@
+package health.countersign.member.fhir;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.Digest;
+import health.countersign.member.content.Attachment;
+import health.countersign.member.review.FhirJson;
+import health.countersign.member.store.Attachments;
+import health.countersign.member.store.Entries;
+import health.countersign.member.store.LooseFiles;
+import health.countersign.member.store.Resources;
+import health.countersign.member.store.Session;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.FhirAccess;
+import health.countersign.platform.auth.Permission;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the files that a caller may read as a Binary: those of entries, and what was sent for the next entry. */
+final class Binaries {
+    static final String TYPE = "Binary";
+    static final String ANY_BYTES = "application/octet-stream";
+
+    private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w.+-]{1,100}/[\\w.+-]{1,100}(;[ -~]{0,200})?");
+
+    private final Session session;
+    private final Caller caller;
+
+    Binaries(Session session, Caller caller) {
+        this.session = session;
+        this.caller = caller;
+    }
+
+    /** @param cards whose entries name it; none while it is only uploaded */
+    record Binary(Attachment attachment, String contentType, List<CardId> cards) {
+        String path() {
+            return TYPE + "/" + attachment.file();
+        }
+    }
+
+    /** What can stand in a header. */
+    static String contentType(String said) {
+        return said != null && MEDIA_TYPE.matcher(said).matches() ? said : ANY_BYTES;
+    }
+
+    Optional<Binary> find(Digest file) {
+        ReadAccess access = ReadAccess.of(new Resources(session), caller, Permission.READ);
+        for (Attachments.Row row : new Attachments(session).committed(file)) {
+            Entries.Stored entry = new Entries(session).of(row.change()).get(row.place());
+            if (access.may(entry.type(), row.card()) || access.may(TYPE, row.card())) {
+                return Optional.of(
+                        new Binary(row.attachment(), contentType(entry, row.attachment()), List.of(row.card())));
+            }
+        }
+        return new LooseFiles(session)
+                .upload(file)
+                .filter(upload -> upload.sender().equals(caller.subject())
+                        || caller.access(Permission.READ, TYPE) == FhirAccess.ALL)
+                .map(upload -> new Binary(upload.attachment(), upload.contentType(), List.of()));
+    }
+
+    private static String contentType(Entries.Stored entry, Attachment attachment) {
+        JsonNode resource = FhirJson.read(entry.body().array());
+        return contentType(Stream.of("_url", "_data")
+                .flatMap(field -> resource.findParents(field).stream()
+                        .filter(holder -> holder.get(field)
+                                .at("/extension/0/valueString")
+                                .asText()
+                                .equals(attachment.text())))
+                .findFirst()
+                .map(holder -> holder.path("contentType").asText())
+                .orElse(ANY_BYTES));
+    }
+}

@@ -1,0 +1,62 @@
+package health.countersign.member.http;
+
+import health.countersign.domain.Digest;
+import health.countersign.domain.OrganizationId;
+import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.identity.Work;
+import health.countersign.member.store.Attachments;
+import health.countersign.platform.http.Bearer;
+import health.countersign.platform.http.Problems;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+
+/** Where other readers fetch the encrypted file of an attachment. Its name and its key stand in the entry. */
+final class AttachmentApi {
+    private final MemberIdentity self;
+    private final Work work;
+    private final AttachmentFiles files;
+
+    AttachmentApi(MemberIdentity self, Work work, AttachmentFiles files) {
+        this.self = self;
+        this.work = work;
+        this.files = files;
+    }
+
+    void mount(Router router) {
+        router.get("/v1/attachments/:file").handler(this::give);
+    }
+
+    private void give(RoutingContext context) {
+        OrganizationId asking = Bearer.caller(context, Scopes.ATTACHMENTS).organization();
+        Digest file = file(context.pathParam("file"));
+        HttpServerResponse response = context.response();
+        work.read(session -> new Attachments(session)
+                        .sections(file).stream()
+                                .anyMatch(section -> self.document().reads(asking, section)))
+                .compose(reader -> reader ? files.has(file) : Future.succeededFuture(false))
+                .compose(here -> here
+                        ? files.readEncrypted(file, piece -> begun(response).write(Buffer.buffer(piece)))
+                        : Future.failedFuture(Problems.notFound().exception()))
+                .compose(v -> response.end())
+                .onFailure(failure ->
+                        context.fail(response.closed() ? Problems.notFound().exception() : failure));
+    }
+
+    private static HttpServerResponse begun(HttpServerResponse response) {
+        return response.headWritten()
+                ? response
+                : response.setChunked(true).putHeader("content-type", "application/octet-stream");
+    }
+
+    private static Digest file(String name) {
+        try {
+            return new Digest(name);
+        } catch (IllegalArgumentException noDigest) {
+            throw Problems.notFound().exception();
+        }
+    }
+}

@@ -1,0 +1,352 @@
+package health.countersign.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.Digest;
+import health.countersign.member.content.Attachment;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.client.HttpRequest;
+import io.vertx.ext.web.client.HttpResponse;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Documents that are too large for the event log. The author is started first, so that the others know its service. */
+class AttachmentsIT extends Ward {
+    private static final String OWN = "hospital-a";
+    private static final String OTHER = "hospital-b";
+    private static final String JSON = "application/fhir+json";
+
+    /** Only a UUID is the same id at every organization. */
+    private static final String LARGE = UUID.randomUUID().toString();
+
+    private static final String SCANNED = UUID.randomUUID().toString();
+    private static final String STRANGER = UUID.randomUUID().toString();
+
+    private HttpResponse<Buffer> beforeTheAmendment;
+
+    @BeforeAll
+    void makeTheFirstAmendment() throws Exception {
+        open("early");
+        beforeTheAmendment = write("DocumentReference", document("early", inline(600_000)));
+        amend();
+        laptop.stop("clinic");
+    }
+
+    @Test
+    void beforeTheAmendmentTheAnswerSaysWhatIsMissing() {
+        assertThat(beforeTheAmendment.statusCode()).isEqualTo(422);
+        assertThat(beforeTheAmendment.bodyAsString()).contains("amendment-missing", "attachments");
+    }
+
+    @Test
+    void tenMegabytesWithinAResourceComeOutElsewhereAsTheyWentInAndAreNoNewsTheNextNight() throws Exception {
+        String card = open(LARGE);
+        JsonObject attachment = inline(10 << 20);
+        JsonObject document = document(LARGE, attachment).put("id", "large-1");
+
+        HttpResponse<Buffer> written = put(document);
+
+        assertThat(written.statusCode()).isEqualTo(201);
+        assertThat(attachmentOf(written.bodyAsJsonObject()).encode().equals(attachment.encode()))
+                .isTrue();
+        JsonObject found = until(
+                () -> get(OTHER, "/fhir/DocumentReference?patient=" + LARGE).bodyAsJsonObject(),
+                all -> all.containsKey("entry"));
+        assertThat(attachmentOf(found.getJsonArray("entry").getJsonObject(0).getJsonObject("resource"))
+                        .equals(attachment))
+                .isTrue();
+        assertThat(history(OWN, card).encode()).hasSizeLessThan(20_000).contains(Attachment.URL);
+        assertThat(get(OWN, "/fhir/DocumentReference/large-1?_summary=true").bodyAsString())
+                .contains("application/pdf")
+                .doesNotContain("data");
+        assertThat(put(document).getHeader("etag")).isEqualTo(written.getHeader("etag"));
+        assertThat(put(document(LARGE, inline(300_000)).put("id", "large-1")).getHeader("etag"))
+                .isNotEqualTo(written.getHeader("etag"));
+    }
+
+    @Test
+    void aPatchOfSomethingElseKeepsTheAttachment() throws Exception {
+        open("patched");
+        assertThat(put(document("patched", inline(310_000)).put("id", "patched-1"))
+                        .statusCode())
+                .isEqualTo(201);
+        JsonArray patch = JsonArray.of(JsonObject.of("op", "replace", "path", "/status", "value", "superseded"));
+
+        JsonObject patched = until(
+                        () -> Laptop.await(request(HttpMethod.PATCH, "/fhir/DocumentReference/patched-1")
+                                .putHeader("content-type", "application/json-patch+json")
+                                .sendBuffer(patch.toBuffer())),
+                        answer -> answer.statusCode() < 503)
+                .bodyAsJsonObject();
+
+        assertThat(patched.getString("status")).isEqualTo("superseded");
+        assertThat(attachmentOf(patched).equals(inline(310_000))).isTrue();
+    }
+
+    @Test
+    void aBinaryIsReadByWhoMayReadTheEntryThatNamesIt() throws Exception {
+        String card = open(SCANNED);
+        open(STRANGER);
+        byte[] bytes = bytes(400_000);
+        String binary = upload(bytes);
+        assertThat(get(OTHER, "/fhir/" + binary).statusCode()).isEqualTo(404);
+
+        HttpResponse<Buffer> written = write("DocumentReference", document(SCANNED, JsonObject.of("url", binary)));
+
+        assertThat(attachmentOf(written.bodyAsJsonObject()))
+                .isEqualTo(JsonObject.of("contentType", "application/pdf", "url", binary));
+        assertThat(until(() -> get(OTHER, "/fhir/" + binary), read -> read.statusCode() == 200)
+                        .body()
+                        .getBytes())
+                .isEqualTo(bytes);
+        assertThat(get(OTHER, "/fhir/" + binary + "?_format=json")
+                        .bodyAsJsonObject()
+                        .getString("data"))
+                .isEqualTo(base64(bytes));
+        assertThat(reads(OTHER, card).encode()).contains(binary);
+        assertThat(asPatient(SCANNED, binary)).isEqualTo(200);
+        assertThat(asPatient(STRANGER, binary)).isEqualTo(404);
+        assertThat(get("insurer", "/fhir/" + binary).statusCode()).isEqualTo(404);
+        assertThat(Files.readAllBytes(copy(OTHER, binary))).isNotEqualTo(bytes);
+        assertThat(copy("insurer", binary)).doesNotExist();
+    }
+
+    @Test
+    void aTransactionCanBringTheBinaryThatItsDocumentNames() throws Exception {
+        open("bundled");
+        String name = "urn:uuid:" + UUID.randomUUID();
+        JsonArray entries = JsonArray.of(
+                entry("DocumentReference", document("bundled", JsonObject.of("url", name))),
+                entry("Binary", inline(1_000).put("resourceType", "Binary")).put("fullUrl", name));
+
+        HttpResponse<Buffer> answer =
+                write("", JsonObject.of("resourceType", "Bundle", "type", "transaction", "entry", entries));
+
+        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(200);
+        JsonArray answers = answer.bodyAsJsonObject().getJsonArray("entry");
+        String binary =
+                attachmentOf(answers.getJsonObject(0).getJsonObject("resource")).getString("url");
+        assertThat(answers.getJsonObject(1).getJsonObject("response").getString("location"))
+                .endsWith(binary);
+        assertThat(until(() -> get(OTHER, "/fhir/" + binary), read -> read.statusCode() == 200)
+                        .body()
+                        .getBytes())
+                .isEqualTo(bytes(1_000));
+    }
+
+    @Test
+    void aReaderApprovesWhenItHasAGoodCopyAndNoSooner() throws Exception {
+        String card = open("waiting");
+        assertThat(write("Observation", observation("first", "waiting").put("status", "preliminary"))
+                        .statusCode())
+                .isEqualTo(201);
+        String binary = upload(bytes(2_000));
+        Path own = copy(OWN, binary);
+        byte[] good = Files.readAllBytes(own);
+        byte[] flipped = good.clone();
+        flipped[7] ^= 1;
+        Files.write(own, flipped);
+
+        HttpResponse<Buffer> accepted = Laptop.await(request(HttpMethod.POST, "/fhir/DocumentReference")
+                .putHeader("prefer", "respond-async")
+                .sendJsonObject(document("waiting", JsonObject.of("url", binary))));
+
+        String change = accepted.getHeader("content-location").replaceFirst(".*/", "");
+        // Proposals of a card are reviewed in their order.
+        assertThat(write("Observation", observation("later", "waiting")).statusCode())
+                .isEqualTo(201);
+        assertThat(section(OWN, card, "medical").encode()).contains("canary").doesNotContain("DocumentReference");
+        assertThat(copy(OTHER, binary)).doesNotExist();
+        Files.write(own, good);
+        until(() -> proposal(OWN, change).getString("state"), "committed"::equals);
+        assertThat(copy(OTHER, binary)).hasBinaryContent(good);
+    }
+
+    @Test
+    void aFileThatIsNotWhatItsEntrySaysIsRefused() throws Exception {
+        String card = open("misled");
+        Digest file = new Digest(upload(bytes(2_000)).substring("Binary/".length()));
+        Attachment wrongKey = new Attachment(2_000, Digest.of(bytes(2_000)), file, Bytes.of(new byte[32]));
+
+        String change = submit(
+                        OWN,
+                        changes(card),
+                        document("misled", new JsonObject("{" + wrongKey.field("data") + "}"))
+                                .put("id", "d"))
+                .getString("change");
+
+        until(
+                () -> Laptop.await(laptop.request(
+                                        laptop.client().get(laptop.port(OWN), "127.0.0.1", "/v1/proposals/" + change),
+                                        OWN)
+                                .putHeader("prefer", "wait=1")
+                                .send())
+                        .bodyAsString(),
+                report -> report.contains("attachment-unreadable"));
+    }
+
+    @Test
+    void whatCannotBeTakenIsToldByItsCause() throws Exception {
+        open("told");
+
+        assertThat(write("DocumentReference", document("told", JsonObject.of("url", "Binary/" + "0".repeat(64))))
+                        .bodyAsString())
+                .contains("binary-unknown");
+        assertThat(send(Buffer.buffer()).bodyAsString()).contains("The Binary is empty");
+        assertThat(write("Binary", JsonObject.of("resourceType", "Binary", "data", "%"))
+                        .bodyAsString())
+                .contains("base64");
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), laptop.port(OWN))) {
+            String head = String.join(
+                    "\r\n",
+                    "POST /fhir/Binary HTTP/1.1",
+                    "host: localhost",
+                    "authorization: Bearer %s",
+                    "content-length: %d",
+                    "",
+                    "");
+            socket.getOutputStream()
+                    .write(head.formatted(laptop.token(OWN), Attachment.MAX_BYTES + 1)
+                            .getBytes(StandardCharsets.US_ASCII));
+            assertThat(socket.getInputStream()).asString(StandardCharsets.UTF_8).contains("413", "at most 100 MiB");
+        }
+    }
+
+    @Test
+    void anErasureDeletesTheFilesAndTheirKeysBeforeTheReceipts() throws Exception {
+        JsonObject opened = Laptop.await(
+                        laptop.post(OWN, "/v1/cards", change(patient("gone")).put("parties", JsonArray.of(OWN, OTHER))))
+                .bodyAsJsonObject();
+        proposal(OWN, opened.getString("change"));
+        String binary = upload(bytes(3_000));
+        assertThat(write("DocumentReference", document("gone", JsonObject.of("url", binary)))
+                        .statusCode())
+                .isEqualTo(201);
+        assertThat(copy(OTHER, binary)).exists();
+
+        String erasure = Laptop.await(laptop.post(
+                        OWN,
+                        "/v1/cards/%s/erasures".formatted(opened.getString("card")),
+                        JsonObject.of("section", "medical")))
+                .bodyAsJsonObject()
+                .getString("change");
+        until(() -> get(OTHER, "/v1/erasures").bodyAsString(), open -> open.contains(erasure));
+        Laptop.await(laptop.post(OTHER, "/v1/erasures/" + erasure + "/answer", JsonObject.of("approve", true)));
+
+        until(
+                () -> proposal(OWN, erasure)
+                        .getJsonObject("erasure")
+                        .getJsonArray("receipts")
+                        .size(),
+                receipts -> receipts == 2);
+        for (String holder : List.of(OWN, OTHER)) {
+            assertThat(copy(holder, binary)).doesNotExist();
+            assertThat(get(holder, "/fhir/" + binary).statusCode()).isEqualTo(404);
+        }
+    }
+
+    private static byte[] bytes(int length) {
+        byte[] bytes = new byte[length];
+        new Random(length).nextBytes(bytes);
+        return bytes;
+    }
+
+    private static String base64(byte[] bytes) {
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+
+    private static JsonObject inline(int length) {
+        return JsonObject.of("contentType", "application/pdf", "data", base64(bytes(length)), "language", "en");
+    }
+
+    private static JsonObject document(String patient, JsonObject attachment) {
+        return JsonObject.of(
+                "resourceType",
+                "DocumentReference",
+                "status",
+                "current",
+                "subject",
+                JsonObject.of("reference", "Patient/" + patient),
+                "content",
+                JsonArray.of(JsonObject.of("attachment", attachment)));
+    }
+
+    private static JsonObject attachmentOf(JsonObject document) {
+        assertThat(document.containsKey("content")).as(document::encode).isTrue();
+        return document.getJsonArray("content").getJsonObject(0).getJsonObject("attachment");
+    }
+
+    private static JsonObject entry(String type, JsonObject resource) {
+        return JsonObject.of("resource", resource, "request", JsonObject.of("method", "POST", "url", type));
+    }
+
+    private static String upload(byte[] bytes) throws Exception {
+        HttpResponse<Buffer> answer = send(Buffer.buffer(bytes));
+        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(201);
+        return answer.getHeader("location").replaceFirst(".*/fhir/", "");
+    }
+
+    private static HttpResponse<Buffer> send(Buffer pdf) throws Exception {
+        return Laptop.await(request(HttpMethod.POST, "/fhir/Binary")
+                .putHeader("content-type", "application/pdf")
+                .sendBuffer(pdf));
+    }
+
+    private static HttpResponse<Buffer> write(String type, JsonObject resource) throws Exception {
+        return decided(HttpMethod.POST, type, resource);
+    }
+
+    private static HttpResponse<Buffer> put(JsonObject document) throws Exception {
+        return decided(HttpMethod.PUT, "DocumentReference/" + document.getString("id"), document);
+    }
+
+    private static HttpResponse<Buffer> decided(HttpMethod method, String path, JsonObject resource) {
+        return until(
+                () -> Laptop.await(request(method, "/fhir/" + path)
+                        .putHeader("content-type", JSON)
+                        .sendBuffer(resource.toBuffer())),
+                answer -> answer.statusCode() < 503);
+    }
+
+    private static HttpRequest<Buffer> request(HttpMethod method, String path) {
+        return laptop.request(laptop.client().request(method, laptop.port(OWN), "127.0.0.1", path), OWN);
+    }
+
+    private static HttpResponse<Buffer> get(String organization, String path) throws Exception {
+        return Laptop.await(laptop.get(organization, organization, path));
+    }
+
+    private static int asPatient(String patient, String binary) throws Exception {
+        return Laptop.await(laptop.client()
+                        .get(laptop.port(OTHER), "127.0.0.1", "/fhir/" + binary)
+                        .bearerTokenAuthentication(laptop.patientToken(OTHER, patient))
+                        .send())
+                .statusCode();
+    }
+
+    private static Path copy(String organization, String binary) {
+        String name = binary.substring("Binary/".length());
+        return directory.resolve(Path.of("views", organization, "attachments-of-view.db", name.substring(0, 2), name));
+    }
+
+    private static <T> T until(Callable<T> asking, Predicate<T> good) {
+        return Awaitility.await().pollDelay(Duration.ZERO).atMost(PATIENCE).until(asking, good);
+    }
+}

@@ -1,0 +1,33 @@
+package health.countersign.member.attachment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DirectoryStoreTest extends FileStoreContract {
+    @TempDir
+    private Path directory;
+
+    @Override
+    FileStore open() {
+        return new DirectoryStore(directory.resolve("not made yet"));
+    }
+
+    @Test
+    void whatAKilledProcessLeftIsDeletedWhenItIsOld() throws IOException {
+        FileStore store = open();
+        Path young = store.scratch();
+        Path old = Files.setLastModifiedTime(store.scratch(), FileTime.from(Instant.EPOCH));
+
+        put(store, BYTES);
+
+        assertThat(young).exists();
+        assertThat(old).doesNotExist();
+    }
+}

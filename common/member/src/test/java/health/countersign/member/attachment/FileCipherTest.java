@@ -1,0 +1,38 @@
+package health.countersign.member.attachment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import health.countersign.domain.Bytes;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+
+class FileCipherTest {
+    private static final Bytes KEY = Bytes.of(new byte[FileCipher.KEY]);
+
+    /** Test case 14 of the specification of GCM, whose IV is 0. */
+    @Test
+    void theFirstPieceIsPlainAesGcm() {
+        assertThat(HexFormat.of().formatHex(new FileCipher(KEY).encrypt(new byte[16])))
+                .isEqualTo("cea7403d4d606b6e074ec5d3baf39d18d0d1c8a799996bf0265b98b5d48ab919");
+    }
+
+    @Test
+    void aPieceOpensAtItsOwnPlaceAndWholeOnly() throws IOException {
+        FileCipher writing = new FileCipher(KEY);
+        byte[] first = writing.encrypt(new byte[FileCipher.PIECE]);
+        byte[] second = writing.encrypt(new byte[FileCipher.PIECE]);
+
+        assertThat(first.length + second.length).isEqualTo(FileCipher.encryptedLength(2L * FileCipher.PIECE));
+        assertThat(open(first)).isEqualTo(new byte[FileCipher.PIECE]);
+        assertThatThrownBy(() -> open(second)).isInstanceOf(DamagedFileException.class);
+        assertThatThrownBy(() -> open(Arrays.copyOf(first, 100))).isInstanceOf(DamagedFileException.class);
+    }
+
+    private static byte[] open(byte[] piece) throws IOException {
+        return new FileCipher(KEY).decrypt(new ByteArrayInputStream(piece), 2L * FileCipher.PIECE);
+    }
+}

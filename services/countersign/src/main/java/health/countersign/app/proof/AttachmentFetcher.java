@@ -1,0 +1,48 @@
+package health.countersign.app.proof;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Exit;
+import health.countersign.member.content.Attachment;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/** Fetches the files of attachments from an organization's service, straight onto the disk. Blocks. */
+public final class AttachmentFetcher {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final String service;
+    private final Supplier<String> token;
+
+    public AttachmentFetcher(URI service, Supplier<String> token) {
+        this.service = service.toString().replaceFirst("/+$", "");
+        this.token = token;
+    }
+
+    /** @throws CommandFailure if the service does not give all of it */
+    public void fetch(Attachment attachment, Path file) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(service + "/fhir/Binary/" + attachment.file()))
+                .header("authorization", "Bearer " + token.get())
+                .timeout(PATIENCE)
+                .build();
+        String failed = "Binary/%s cannot be fetched: ".formatted(attachment.file());
+        try {
+            int status = HttpClient.newHttpClient()
+                    .send(request, BodyHandlers.ofFile(file))
+                    .statusCode();
+            if (status != 200) {
+                throw new CommandFailure(Exit.NO, failed + "HTTP status " + status + "; try again later");
+            }
+        } catch (IOException brokeOff) {
+            throw CommandFailure.unreachable(failed + brokeOff.getMessage(), brokeOff);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw CommandFailure.unreachable(failed + "interrupted", stopped);
+        }
+    }
+}

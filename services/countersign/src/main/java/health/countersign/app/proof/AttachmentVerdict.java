@@ -1,0 +1,53 @@
+package health.countersign.app.proof;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Digest;
+import health.countersign.member.attachment.Hashing;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Which files of a card's attachments are those that its valid contents name.
+ *
+ * @param named how many different ones these name
+ * @param files how many of them the pack has
+ */
+public record AttachmentVerdict(long named, long files, List<String> flaws) {
+    public AttachmentVerdict {
+        flaws = List.copyOf(flaws);
+    }
+
+    /** @param named the SHA-256 of each */
+    static AttachmentVerdict of(Pack pack, CardId card, Set<Digest> named) throws IOException {
+        List<Digest> files = pack.attachments(card);
+        List<String> flaws = new ArrayList<>();
+        for (Digest plain : files) {
+            if (!named.contains(plain)) {
+                flaws.add("attachment %s: attachment-unknown, no valid content of the card names this file"
+                        .formatted(plain));
+            } else if (!digest(pack, card, plain).equals(plain)) {
+                flaws.add("attachment %s: attachment-differs, the file does not match the hash in its entry"
+                        .formatted(plain));
+            }
+        }
+        return new AttachmentVerdict(named.size(), files.size() - flaws.size(), flaws);
+    }
+
+    private static Digest digest(Pack pack, CardId card, Digest plain) throws IOException {
+        try (InputStream file = pack.attachment(card, plain)) {
+            return Hashing.of(file);
+        }
+    }
+
+    boolean isEmpty() {
+        return named == 0 && flaws.isEmpty();
+    }
+
+    Map<String, Object> tree() {
+        return Map.of("named", named, "files", files, "flaws", List.<Object>copyOf(flaws));
+    }
+}
