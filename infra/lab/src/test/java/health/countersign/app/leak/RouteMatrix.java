@@ -82,13 +82,17 @@ public final class RouteMatrix {
         addProposals();
         addErasures();
         addConsortium();
-        known.put("GET /v1/cards/:card/changes/:change/citation", this::cited);
-        known.put("GET /v1/cards/:card/citation", this::referred);
-        known.put("GET /v1/cards/:card/visits", this::visits);
+        addCitations();
         known.putAll(FhirEndpoints.rows(
                 (method, path, status) -> visitors.forEach(visitor -> add(visitor, method, path, status)),
                 this::own,
                 section -> secrets.reads(service, section, Parties.ALL)));
+    }
+
+    private void addCitations() {
+        known.put("GET /v1/cards/:card/changes/:change/citation", this::cited);
+        known.put("GET /v1/cards/:card/citation", this::referred);
+        known.put("GET /v1/cards/:card/visits", this::visits);
     }
 
     private void addConsortium() {

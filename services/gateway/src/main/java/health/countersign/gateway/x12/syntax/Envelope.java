@@ -37,7 +37,7 @@ public record Envelope(Delimiters delimiters, Segment isa, Segment gs) {
             this.guide = guide;
         }
 
-        /** @param place from 0 */
+        /** The transaction set at this place of its group, from 0. */
         public Content content(int place, List<Segment> body) {
             String number = String.format(Locale.ROOT, "%04d", place + 1);
             return new Content(Segment.of("ST", set, number, this == REMITTANCE ? "" : guide), body);

@@ -11,7 +11,7 @@ import java.util.List;
 public record Segment(String tag, List<List<String>> elements) {
     public static final Segment NONE = new Segment("", List.of());
 
-    /** @param elements texts, or lists of texts for those with components */
+    /** Each element is a text, or a list of texts if it has components. */
     public static Segment of(String tag, Object... elements) {
         return new Segment(
                 tag,
@@ -22,7 +22,7 @@ public record Segment(String tag, List<List<String>> elements) {
                         .toList());
     }
 
-    /** @param element from 1, as in the implementation guides */
+    /** Elements count from 1, as in the implementation guides. */
     public String get(int element) {
         return get(element, 1);
     }
