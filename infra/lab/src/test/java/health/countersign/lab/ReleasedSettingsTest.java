@@ -3,6 +3,7 @@ package health.countersign.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.command.OperatorSettings;
+import health.countersign.gateway.GatewaySettings;
 import health.countersign.lab.run.BrokerProgramSettings;
 import health.countersign.lab.run.LedgerProgramSettings;
 import health.countersign.member.MemberSettings;
@@ -25,6 +26,7 @@ class ReleasedSettingsTest {
             "organization", MemberSettings.class,
             "validator", ValidatorSettings.class,
             "notification", NotificationSettings.class,
+            "gateway", GatewaySettings.class,
             "broker", BrokerProgramSettings.class,
             "ledger", LedgerProgramSettings.class,
             "topics", OperatorSettings.class);
