@@ -112,7 +112,7 @@ final class Rules {
             Set.of("member", "gateway.journal"),
             "java.sql..",
             "com.zaxxer.hikari..",
-            "only what rebuilds a view may touch its tables, and only what encrypts the journal may touch the journal's");
+            "only what rebuilds a view, or encrypts a journal, may touch its tables");
 
     static final ArchRule HAPI_STAYS = only(
             Set.of("hapi"),

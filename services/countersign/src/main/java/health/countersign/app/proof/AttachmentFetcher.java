@@ -24,7 +24,7 @@ public final class AttachmentFetcher {
         this.token = token;
     }
 
-    /** @throws CommandFailure if the service does not give all of it */
+    /** Writes the plain bytes into a file; fails with {@link CommandFailure} unless the service gives them all. */
     public void fetch(Attachment attachment, Path file) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(service + "/fhir/Binary/" + attachment.file()))
                 .header("authorization", "Bearer " + token.get())
