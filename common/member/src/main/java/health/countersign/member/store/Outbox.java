@@ -3,10 +3,14 @@ package health.countersign.member.store;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Signed proposals as they are sent, until some time after the ledger has them or nothing can become of them. */
 public final class Outbox {
+    private static final String FAILED = "EXISTS (SELECT 1 FROM proposals p WHERE p.change_id = outbox.change_id"
+            + " AND p.state IN ('rejected', 'expired')";
+
     private final Session session;
 
     public Outbox(Session session) {
@@ -46,6 +50,19 @@ public final class Outbox {
                 "SELECT 1 FROM outbox o LEFT JOIN proposals p ON p.change_id = o.change_id"
                         + " WHERE o.change_id = ? AND (p.state IS NULL OR p.state = 'submitted')",
                 change.hex());
+    }
+
+    /** Whether it has a proposal that was rejected or has expired. */
+    public boolean holdsFailed() {
+        return session.exists("SELECT 1 FROM outbox WHERE " + FAILED + ")");
+    }
+
+    /** Removes the proposals of a lane that were rejected or have expired, and that the log took before this time. */
+    public void removeFailed(int lane, Instant before) {
+        session.update(
+                "DELETE FROM outbox WHERE lane = ? AND " + FAILED + " AND p.appended < ?)",
+                lane,
+                before.toEpochMilli());
     }
 
     /** Nobody needs it from here any more. */

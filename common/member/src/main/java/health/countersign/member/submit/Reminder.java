@@ -14,10 +14,12 @@ import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -35,6 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class Reminder {
     private static final long LOOK_MILLIS = 5_000;
 
+    private static final Instant NOT_BEGUN = Instant.ofEpochMilli(Long.MAX_VALUE);
     private static final Logger LOG = LoggerFactory.getLogger(Reminder.class);
 
     private final Vertx vertx;
@@ -84,7 +87,8 @@ public final class Reminder {
         }
         Set<Integer> anew = Set.copyOf(lost);
         lost.clear();
-        round = lanes.get()
+        round = dropWhatFailedInAnotherLog(anew)
+                .compose(v -> lanes.get())
                 .compose(own -> work.read(session -> words(session, anew))
                         .compose(words -> say(due(words, own, anew)).map(words)))
                 .onFailure(failure -> lost.addAll(anew))
@@ -92,6 +96,27 @@ public final class Reminder {
                 .onFailure(failure -> LOG.atWarn()
                         .addKeyValue("failure", failure.getClass().getSimpleName())
                         .log("failed to send again what is undecided; retrying"));
+    }
+
+    /** The validator of a log that was set up anew does not know how these ended, and would decide them once more. */
+    private Future<Void> dropWhatFailedInAnotherLog(Set<Integer> anew) {
+        if (anew.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        Set<TopicLane> proposals =
+                anew.stream().map(lane -> new TopicLane(Topic.PROPOSALS, lane)).collect(Collectors.toSet());
+        return work.read(session -> new Outbox(session).holdsFailed())
+                .compose(any -> any
+                        ? log.begun(proposals).compose(begun -> dropFailed(proposals, begun))
+                        : Future.succeededFuture());
+    }
+
+    private Future<Void> dropFailed(Set<TopicLane> proposals, Map<TopicLane, Instant> begun) {
+        return work.writePatiently(session -> {
+            proposals.forEach(
+                    lane -> new Outbox(session).removeFailed(lane.lane(), begun.getOrDefault(lane, NOT_BEGUN)));
+            return null;
+        });
     }
 
     private List<Word> words(Session session, Set<Integer> anew) {

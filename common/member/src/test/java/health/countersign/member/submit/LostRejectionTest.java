@@ -10,10 +10,12 @@ import health.countersign.domain.Rejection;
 import health.countersign.domain.Subject;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
+import health.countersign.member.store.Outbox;
 import health.countersign.member.store.Proposals;
 import health.countersign.member.store.Signed;
 import health.countersign.platform.log.Topic;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +39,38 @@ class LostRejectionTest {
                 assertThat(word.settled()).as("it is only said after a loss").isTrue();
             });
         }
+    }
+
+    @Test
+    void aLogThatBeganLaterIsNotToldOfItButOfWhatIsOpen() throws Exception {
+        try (Village village = new Village(directory)) {
+            House author = village.house("hospital-a");
+            var card = village.openCard();
+            ProposalSubmitted failed = author.sign(change(card, observation("o1", "final")));
+            ProposalSubmitted open = author.sign(change(card, observation("o2", "final")));
+            village.deliver(failed);
+            village.deliver(open);
+            author.write(session -> new Proposals(session)
+                    .ended(new ProposalRejected(Subject.of(failed.proposal()), new Rejection.ConsortiumChanged(2))));
+            Instant taken = author.write(session -> new Proposals(session).times(card))
+                    .get(failed.proposal().id());
+
+            assertThat(holdsFailedInLogSince(author, failed, taken)).isTrue();
+            assertThat(holdsFailedInLogSince(author, failed, taken.plusSeconds(3_600)))
+                    .isFalse();
+
+            assertThat(words(author, failed)).isEmpty();
+            assertThat(words(author, open)).isNotEmpty();
+        }
+    }
+
+    private static boolean holdsFailedInLogSince(House house, ProposalSubmitted change, Instant begun) {
+        return house.write(session -> {
+            Outbox outbox = new Outbox(session);
+            outbox.removeFailed(
+                    outbox.find(change.proposal().id()).orElseThrow().lane(), begun);
+            return outbox.holdsFailed();
+        });
     }
 
     @Test
