@@ -1,5 +1,6 @@
 package health.countersign.notification;
 
+import health.countersign.domain.Bytes;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Epoch;
@@ -127,7 +128,12 @@ final class Authenticity {
                         epoch.document().version().equals(proposal.header().consortium()))
                 .findFirst();
         return named.filter(epoch -> genuine)
-                .map(epoch -> new Fact(said.place(), said.time(), said.event(), epoch, List.of()));
+                .map(epoch -> new Fact(said.place(), said.time(), withoutContent(proposal), epoch, List.of()));
+    }
+
+    /** Many facts may wait in memory. */
+    private static Event withoutContent(Proposal proposal) {
+        return new ProposalSubmitted(proposal, Bytes.of(new byte[0]), List.of());
     }
 
     /** Those seal epochs only, of which nothing is told. */
@@ -152,7 +158,7 @@ final class Authenticity {
                 return Optional.of(new Fact(
                         said.place(),
                         said.time(),
-                        drafted,
+                        new BatchDrafted(drafted.batch(), ""),
                         rules.epoch(),
                         draft.batch().changes().stream().map(EndorsedChange::id).toList()));
             }

@@ -32,7 +32,7 @@ final class LaneMemory {
     private static final int MOST_OPEN = 50_000;
 
     private final Sentences sentences;
-    private final Function<ChangeId, Optional<ChangeFacts>> elsewhere;
+    private final Function<ChangeId, Optional<LifeOfChange>> elsewhere;
     private final Map<ChangeId, LifeOfChange> open = BoundedMap.fifo(MOST_OPEN);
     /** Changes that ended, of which late answers may still tell, and those that began before we did. */
     private final Map<ChangeId, LifeOfChange> past;
@@ -49,7 +49,7 @@ final class LaneMemory {
      * @param most how many changes are remembered that ended
      * @param elsewhere knows changes that began before this story does
      */
-    LaneMemory(Sentences sentences, int most, Function<ChangeId, Optional<ChangeFacts>> elsewhere) {
+    LaneMemory(Sentences sentences, int most, Function<ChangeId, Optional<LifeOfChange>> elsewhere) {
         this.sentences = sentences;
         this.past = BoundedMap.fifo(most);
         this.elsewhere = elsewhere;
@@ -64,35 +64,28 @@ final class LaneMemory {
     }
 
     Optional<LifeOfChange> life(ChangeId change) {
-        return known(change).or(() -> elsewhere.apply(change).map(facts -> partial(change, facts)));
+        return known(change).or(() -> elsewhere.apply(change).map(part -> remember(change, part)));
     }
 
     private Optional<LifeOfChange> known(ChangeId change) {
         return Optional.ofNullable(open.get(change)).or(() -> Optional.ofNullable(past.get(change)));
     }
 
-    private LifeOfChange partial(ChangeId change, ChangeFacts facts) {
-        LifeOfChange life = new LifeOfChange(facts, sentences, new long[Flow.TOPICS.size()], Instant.MIN, false);
+    private LifeOfChange remember(ChangeId change, LifeOfChange life) {
         past.put(change, life);
         return life;
     }
 
     /** What is known of a change that was submitted before the reading from these next offsets on begins. */
-    Optional<ChangeFacts> factsBefore(ChangeId change, long[] from) {
+    Optional<LifeOfChange> lifeBefore(ChangeId change, long[] from) {
         int proposals = Flow.index(Topic.PROPOSALS);
         return known(change)
                 .filter(life -> life.birth()[proposals] < from[proposals])
-                .map(LifeOfChange::facts);
+                .map(life -> life.before(from));
     }
 
     Optional<DraftedBatch> batch(Digest message) {
         return Optional.ofNullable(batches.get(message));
-    }
-
-    /** Whether every change of the batch that is known was decided. */
-    boolean allDecided(DraftedBatch batch) {
-        return batch.changes().stream()
-                .allMatch(change -> life(change).map(LifeOfChange::isDecided).orElse(true));
     }
 
     Optional<LifeOfChange> oldestOpen() {
@@ -150,7 +143,7 @@ final class LaneMemory {
 
     private List<Notification> submitted(Fact fact, ProposalSubmitted event, long[] frontier) {
         ChangeId change = event.proposal().id();
-        if (known(change).isPresent()) {
+        if (life(change).isPresent()) {
             return List.of();
         }
         ChangeFacts facts = ChangeFacts.of(event.proposal(), fact.epoch());

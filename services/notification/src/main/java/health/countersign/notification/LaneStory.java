@@ -1,152 +1,160 @@
 package health.countersign.notification;
 
-import health.countersign.domain.ChangeId;
-import health.countersign.domain.Event;
-import health.countersign.domain.Event.ApprovalGiven;
-import health.countersign.domain.Event.ApprovalRefused;
-import health.countersign.domain.Event.BatchDrafted;
-import health.countersign.domain.Event.BatchSealed;
-import health.countersign.domain.Event.ChangeCommitted;
-import health.countersign.domain.Event.ProposalEndorsed;
-import health.countersign.domain.Event.ProposalExpired;
-import health.countersign.domain.Event.ProposalRejected;
-import health.countersign.domain.OrganizationId;
-import health.countersign.domain.Rejection;
 import health.countersign.platform.log.Topic;
-import java.util.ArrayDeque;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Deque;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
- * Merges the topics of one lane into one story. Topics have no order between them, so a fact waits until what it
- * builds on has been told: an answer until its proposal, a decision until the answers that it names, a draft until
- * the proposals in it, a seal until its draft and the decisions in that, a commit until its seals. Within a topic
- * nothing overtakes.
+ * Merges the topics of one lane into one story, in an order that the log alone decides: not how fast each topic is read,
+ * by whom, or when. Within a topic nothing overtakes.
  *
- * <p>What something waits for stood in the log before it. If it cannot be found there it is not there ({@link
- * Stuck}): then the fact is told without it, or dropped if nobody can know whom it concerns.
+ * <p>An outcome has its turn when the log took it, any other fact {@link #DELAY} later: so an outcome need not wait for
+ * what may still come in other topics. A fact brings forward what it {@link Need needs}. That stood in the log before it;
+ * if it is not found there, the fact is told without it, or dropped if nobody can know whom it concerns.
  */
 final class LaneStory {
-    /** Something waits. */
-    static final class Stuck {
-        private final long[] queued;
-        private final Set<Topic> wanted;
+    /** The order is the same everywhere as long as clocks differ by less, and records can be read within this time. */
+    static final Duration TOLERANCE = Duration.ofSeconds(1);
 
-        private Stuck(long[] queued, Set<Topic> wanted) {
-            this.queued = queued;
-            this.wanted = wanted;
-        }
+    /** More than the tolerance by the length of a poll that brings nothing. */
+    static final Duration DELAY = TOLERANCE.plusMillis(600);
 
-        /** The topics in which what is waited for has to be. */
-        Set<Topic> wanted() {
-            return wanted;
-        }
-    }
+    /** What a fact needs is not behind a full backlog that ends so much later than the fact. */
+    private static final Duration MUCH_LATER = Duration.ofMinutes(1);
 
     private final int lane;
     private final LaneMemory memory;
-    private final Map<Topic, Deque<Fact>> waiting = new EnumMap<>(Topic.class);
-    private final long[] offered;
-    private final long[] settled = new long[Flow.TOPICS.size()];
+    private final Map<Topic, Backlog> backlogs = new EnumMap<>(Topic.class);
     private final Predicate<Place> had;
+    private Optional<Topic> wanted = Optional.empty();
 
     /**
      * @param from next offset in each topic of the flow
-     * @param had what the audience has had already: it is read for what it tells of the rest and waits for nothing
+     * @param had what the audience has had already: it is read for what it tells of the rest and waits for nothing else
      */
     LaneStory(int lane, LaneMemory memory, long[] from, Predicate<Place> had) {
         this.lane = lane;
         this.memory = memory;
         this.had = had;
-        this.offered = from.clone();
-        Flow.TOPICS.forEach(topic -> waiting.put(topic, new ArrayDeque<>()));
+        Flow.TOPICS.forEach(topic -> backlogs.put(topic, new Backlog(from[Flow.index(topic)])));
     }
 
     /** Takes the facts of the next records of a topic; {@code next} is the offset after them. */
     void offer(Topic topic, List<Fact> facts, long next) {
-        waiting.get(topic).addAll(facts);
-        offered[Flow.index(topic)] = next;
+        backlogs.get(topic).add(facts, next);
+    }
+
+    /** Everything has been offered that could be read of this topic at this time. */
+    void current(Topic topic, Instant time) {
+        backlogs.get(topic).readUntil(time.minus(TOLERANCE));
     }
 
     /** Everything that can be told now, in order. */
-    List<Delivery> advance() {
+    List<Delivery> advance(Instant now) {
         List<Delivery> told = new ArrayList<>();
-        boolean moved = true;
-        while (moved) {
-            moved = tellReady(told) || releaseOne(told);
+        for (Optional<Topic> next = next(now); next.isPresent(); next = next(now)) {
+            tell(backlogs.get(next.get()), told);
         }
         return told;
     }
 
-    private boolean tellReady(List<Delivery> told) {
-        boolean moved = false;
-        for (Topic topic : Flow.TOPICS) {
-            Deque<Fact> queue = waiting.get(topic);
-            while (!queue.isEmpty() && isReady(queue.peek())) {
-                tellNext(queue, told);
-                moved = true;
-            }
-        }
-        return moved;
+    private Optional<Topic> next(Instant now) {
+        wanted = Optional.empty();
+        Topic first = Collections.min(Flow.TOPICS, Comparator.comparing(topic -> turn(topic, now)));
+        return firstCause(first, EnumSet.noneOf(Topic.class));
     }
 
-    private boolean isReady(Fact fact) {
-        Set<Topic> wants = wants(fact);
-        return wants.isEmpty() || (had.test(fact.place()) && wants.stream().noneMatch(this::isBehind));
+    /** For a topic of which nothing waits, the earliest that it can be. Nobody waits for a clock that is ahead. */
+    private Instant turn(Topic topic, Instant now) {
+        Backlog backlog = backlogs.get(topic);
+        Optional<Instant> taken = backlog.head().map(Fact::time);
+        if (taken.filter(now.plus(TOLERANCE)::isBefore).isPresent()) {
+            return Instant.MIN;
+        }
+        return taken.orElse(backlog.readUntil()).plus(topic == Topic.OUTCOMES ? Duration.ZERO : DELAY);
+    }
+
+    /** The topic whose next fact has to be told for this topic to go on; empty if more has to be read first. */
+    private Optional<Topic> firstCause(Topic topic, Set<Topic> waiting) {
+        Optional<Fact> head = backlogs.get(topic).head();
+        if (head.isEmpty()) {
+            return Optional.empty();
+        }
+        Fact fact = head.get();
+        waiting.add(topic);
+        for (Need need : Need.of(fact, memory)) {
+            Backlog there = backlogs.get(need.topic());
+            if (waiting.contains(need.topic()) || (had.test(fact.place()) && !isBehind(need.topic()))) {
+                continue;
+            }
+            if (there.meets(need)
+                    || (there.isFull() && there.endsBefore(fact.time().plus(MUCH_LATER)))) {
+                return firstCause(need.topic(), waiting);
+            }
+            if (!there.isFull() && !there.isSettledFor(fact.place())) {
+                wanted = Optional.of(need.topic());
+                return Optional.empty();
+            }
+        }
+        return Optional.of(topic);
     }
 
     /** Whether there is still something to tell of this topic that the audience has had. */
     private boolean isBehind(Topic topic) {
-        return had.test(new Place(topic, lane, frontier()[Flow.index(topic)], 0));
-    }
-
-    private boolean releaseOne(List<Delivery> told) {
-        for (Topic topic : Flow.TOPICS) {
-            Fact head = waiting.get(topic).peek();
-            if (head != null && head.place().offset() < settled[Flow.index(topic)]) {
-                tellNext(waiting.get(topic), told);
-                return true;
-            }
-        }
-        return false;
+        return had.test(new Place(topic, lane, backlogs.get(topic).frontier(), 0));
     }
 
     /** The lookback is that of before: a fact may tell several things, and somebody may stop between them. */
-    private void tellNext(Deque<Fact> queue, List<Delivery> told) {
+    private void tell(Backlog backlog, List<Delivery> told) {
         long[] before = frontier();
         long[] lookback = memory.oldestOpen().map(LifeOfChange::birth).orElse(before);
-        memory.tell(queue.poll(), before)
+        memory.tell(backlog.take(), before)
                 .forEach(notification -> told.add(new Delivery(notification, before, lookback)));
     }
 
     /** The log has lost a topic from here on, and gives the same offsets again. */
     void lose(Topic topic, long from) {
-        int index = Flow.index(topic);
-        waiting.get(topic).removeIf(fact -> fact.place().offset() >= from);
-        offered[index] = Math.min(offered[index], from);
-        settled[index] = Math.min(settled[index], from);
+        backlogs.get(topic).lose(from);
+        backlogs.values().forEach(backlog -> backlog.unsettle(topic, from));
     }
 
-    /** Whether everything offered of this topic has been told. */
-    boolean isThrough(Topic topic) {
-        return waiting.get(topic).isEmpty();
+    /** Whether the next records of this topic should be offered. */
+    boolean takesMore(Topic topic) {
+        return backlogs.get(topic).isShort() || wanted.equals(Optional.of(topic));
+    }
+
+    /** Whether nothing waits that stands before these offsets. */
+    boolean hasTold(long[] until) {
+        return Flow.TOPICS.stream()
+                .allMatch(topic -> backlogs.get(topic)
+                        .head()
+                        .filter(fact -> fact.place().offset() < until[Flow.index(topic)])
+                        .isEmpty());
+    }
+
+    /** The next offset of each topic of the flow: everything before it has been offered. */
+    long[] offered() {
+        return offsets(Backlog::next);
     }
 
     /** The next offset of each topic of the flow: everything before it has been told. */
     long[] frontier() {
-        long[] frontier = offered.clone();
-        for (int i = 0; i < frontier.length; i++) {
-            Fact head = waiting.get(Flow.TOPICS.get(i)).peek();
-            frontier[i] = head == null ? frontier[i] : head.place().offset();
-        }
-        return frontier;
+        return offsets(Backlog::frontier);
+    }
+
+    private long[] offsets(ToLongFunction<Backlog> offset) {
+        return Flow.TOPICS.stream().map(backlogs::get).mapToLong(offset).toArray();
     }
 
     /** Where a reader has to begin that wants to go on from here and to know of every change that is still open. */
@@ -158,68 +166,13 @@ final class LaneStory {
         return memory;
     }
 
-    /** What waits now. */
-    Stuck stuck() {
-        Set<Topic> wanted = EnumSet.noneOf(Topic.class);
-        waiting.values().stream()
-                .filter(queue -> !queue.isEmpty())
-                .forEach(queue -> wanted.addAll(wants(queue.peek())));
-        return new Stuck(offered.clone(), wanted);
+    /** The topic in which a fact looks for what it needs. */
+    Optional<Topic> wanted() {
+        return wanted;
     }
 
-    /** What was waited for is not in the log: whatever was queued then waits no longer. */
-    void settle(Stuck stuck) {
-        for (int i = 0; i < settled.length; i++) {
-            settled[i] = Math.max(settled[i], stuck.queued[i]);
-        }
-    }
-
-    private Set<Topic> wants(Fact fact) {
-        Event event = fact.event();
-        if (event instanceof ApprovalGiven given) {
-            return proposal(given.approval().change());
-        } else if (event instanceof ApprovalRefused refused) {
-            return proposal(refused.refusal().change());
-        } else if (event instanceof BatchDrafted) {
-            return proposals(fact.batched());
-        } else if (event instanceof BatchSealed sealed) {
-            return seal(sealed);
-        } else if (event instanceof ProposalEndorsed endorsed) {
-            return answers(endorsed.subject().change(), endorsed.approving());
-        } else if (event instanceof ProposalRejected rejected) {
-            return rejected.rejection() instanceof Rejection.Refused refused
-                    ? answers(rejected.subject().change(), refused.refusing())
-                    : proposal(rejected.subject().change());
-        } else if (event instanceof ProposalExpired expired) {
-            return proposal(expired.subject().change());
-        } else if (event instanceof ChangeCommitted committed) {
-            ChangeId change = committed.subject().change();
-            return memory.life(change).map(LifeOfChange::isSealed).orElse(true)
-                    ? proposal(change)
-                    : EnumSet.of(Topic.SEALS);
-        }
-        return Set.of();
-    }
-
-    private Set<Topic> proposal(ChangeId change) {
-        return proposals(List.of(change));
-    }
-
-    private Set<Topic> proposals(List<ChangeId> changes) {
-        boolean known = changes.stream().allMatch(change -> memory.life(change).isPresent());
-        return known ? Set.of() : EnumSet.of(Topic.PROPOSALS);
-    }
-
-    private Set<Topic> answers(ChangeId change, Collection<OrganizationId> organizations) {
-        return memory.life(change)
-                .<Set<Topic>>map(life -> life.answeredByAll(organizations) ? Set.of() : EnumSet.of(Topic.ANSWERS))
-                .orElse(EnumSet.of(Topic.PROPOSALS));
-    }
-
-    /** The draft may have been told before its proposals, to an audience that has had it. */
-    private Set<Topic> seal(BatchSealed sealed) {
-        return memory.batch(sealed.seal().batch().message())
-                .map(batch -> memory.allDecided(batch) ? proposals(batch.changes()) : EnumSet.of(Topic.OUTCOMES))
-                .orElse(EnumSet.of(Topic.BATCHES));
+    /** Everything has been offered that this topic held when the story had been {@link #offered} so much. */
+    void settle(Topic topic, long[] offered) {
+        backlogs.get(topic).settle(offered);
     }
 }

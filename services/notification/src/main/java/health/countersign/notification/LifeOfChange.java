@@ -14,12 +14,12 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -34,10 +34,12 @@ final class LifeOfChange {
     /** False if its beginning was told before we began to read: then nothing can be expected to come first. */
     private final boolean whole;
 
-    private final Set<OrganizationId> answered = new HashSet<>();
-    private boolean decided;
+    /** Where each step was told. */
+    private final Map<OrganizationId, Place> answered = new HashMap<>();
+
+    private Optional<Place> decided = Optional.empty();
+    private Optional<Place> ended = Optional.empty();
     private boolean sealed;
-    private boolean ended;
 
     /**
      * @param birth the next offsets of all topics of the flow when it was submitted; everything about it comes later
@@ -50,6 +52,17 @@ final class LifeOfChange {
         this.birth = birth;
         this.since = since;
         this.whole = whole;
+    }
+
+    /** What a reading that begins at these next offsets cannot see of it: so a step that comes again is not told again. */
+    LifeOfChange before(long[] from) {
+        Predicate<Place> earlier = place -> place.offset() < from[Flow.index(place.topic())];
+        LifeOfChange part = new LifeOfChange(facts, sentences, new long[from.length], Instant.MIN, false);
+        part.answered.putAll(answered);
+        part.answered.values().removeIf(earlier.negate());
+        part.decided = decided.filter(earlier);
+        part.ended = ended.filter(earlier);
+        return part;
     }
 
     ChangeFacts facts() {
@@ -66,7 +79,7 @@ final class LifeOfChange {
     }
 
     boolean isDecided() {
-        return decided || !whole;
+        return decided.isPresent() || !whole;
     }
 
     boolean isSealed() {
@@ -74,11 +87,11 @@ final class LifeOfChange {
     }
 
     boolean isEnded() {
-        return ended;
+        return ended.isPresent();
     }
 
-    boolean answeredByAll(Collection<OrganizationId> organizations) {
-        return !whole || answered.containsAll(organizations);
+    boolean isAnsweredBy(OrganizationId organization) {
+        return !whole || answered.containsKey(organization);
     }
 
     Notification submitted(Fact fact, Proposal proposal) {
@@ -114,7 +127,7 @@ final class LifeOfChange {
 
     Optional<Notification> answered(Fact fact, Answer answer) {
         return once(
-                answered.add(answer.organization()),
+                answered.putIfAbsent(answer.organization(), fact.place()) == null,
                 () -> answer.fold(approval -> approved(fact, approval), refusal -> refused(fact, refusal)));
     }
 
@@ -136,8 +149,8 @@ final class LifeOfChange {
     }
 
     Optional<Notification> decided(Fact fact, ProposalEndorsed event) {
-        boolean first = !decided && !ended;
-        decided = true;
+        boolean first = decided.isEmpty() && !isEnded();
+        decided = decided.or(() -> Optional.of(fact.place()));
         return once(first, () -> {
             Map<String, Object> data = new LinkedHashMap<>();
             data.put("approving", ids(event.approving()));
@@ -147,7 +160,7 @@ final class LifeOfChange {
 
     Optional<Notification> sealed(Fact fact, BatchPosition batch, Collection<OrganizationId> organizations) {
         sealed = true;
-        return once(!ended, () -> {
+        return once(!isEnded(), () -> {
             Map<String, Object> data = new LinkedHashMap<>();
             data.put("lane", (long) batch.lane());
             data.put("batch", batch.seq());
@@ -160,7 +173,7 @@ final class LifeOfChange {
     }
 
     Optional<Notification> committed(Fact fact, ChangeCommitted event) {
-        return once(end(), () -> {
+        return once(end(fact), () -> {
             LedgerPosition position = event.position();
             Map<String, Object> data = new LinkedHashMap<>();
             data.put("lane", (long) position.lane());
@@ -180,7 +193,7 @@ final class LifeOfChange {
     }
 
     Optional<Notification> rejected(Fact fact, ProposalRejected event) {
-        return once(end(), () -> {
+        return once(end(fact), () -> {
             Map<String, Object> data = new LinkedHashMap<>();
             data.putAll(sentences.code(event.rejection().code()));
             data.put("evidence", event.rejection().tree());
@@ -189,16 +202,16 @@ final class LifeOfChange {
     }
 
     Optional<Notification> expired(Fact fact, ProposalExpired event) {
-        return once(end(), () -> {
+        return once(end(fact), () -> {
             Map<String, Object> data = new LinkedHashMap<>();
             data.put("deadline", event.deadline().toString());
             return told(Step.EXPIRED, fact, Optional.empty(), data);
         });
     }
 
-    private boolean end() {
-        boolean first = !ended;
-        ended = true;
+    private boolean end(Fact fact) {
+        boolean first = !isEnded();
+        ended = ended.or(() -> Optional.of(fact.place()));
         return first;
     }
 

@@ -23,7 +23,7 @@ final class LogArchive implements Feed.Archive {
     private final EventLog log;
     private final FactSource source;
     private final int lanes;
-    private final BiFunction<Integer, Function<ChangeId, Optional<ChangeFacts>>, LaneMemory> memories;
+    private final BiFunction<Integer, Function<ChangeId, Optional<LifeOfChange>>, LaneMemory> memories;
     private final Function<Integer, LaneStory> live;
 
     /**
@@ -35,7 +35,7 @@ final class LogArchive implements Feed.Archive {
             EventLog log,
             FactSource source,
             int lanes,
-            BiFunction<Integer, Function<ChangeId, Optional<ChangeFacts>>, LaneMemory> memories,
+            BiFunction<Integer, Function<ChangeId, Optional<LifeOfChange>>, LaneMemory> memories,
             Function<Integer, LaneStory> live) {
         this.vertx = vertx;
         this.log = log;
@@ -126,7 +126,7 @@ final class LogArchive implements Feed.Archive {
 
     private LaneStory story(int lane, Progress progress, long[] from) {
         LaneMemory memory =
-                memories.apply(lane, change -> live.apply(lane).memory().factsBefore(change, from));
+                memories.apply(lane, change -> live.apply(lane).memory().lifeBefore(change, from));
         return new LaneStory(lane, memory, from, progress.lane(lane)::has);
     }
 }

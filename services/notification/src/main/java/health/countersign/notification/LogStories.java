@@ -7,20 +7,21 @@ import health.countersign.platform.log.LanePoll;
 import health.countersign.platform.log.Recorded;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
+import health.countersign.platform.operations.WallClock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 
 /**
- * Feeds the stories of all lanes with what a reader of the log hands over. A poll is done when all of it was told, so
+ * Feeds the stories of all lanes with what a reader of the log hands over. A poll is done when its story takes more, so
  * whatever waits holds back its topic and nothing is kept without bound.
  */
 final class LogStories implements LaneHandler {
@@ -56,10 +57,11 @@ final class LogStories implements LaneHandler {
     private final Audience audience;
     private final Map<TopicLane, Promise<Void>> pending = new HashMap<>();
     private final Map<Integer, Suspect> suspects = new HashMap<>();
+    private Runnable afterTelling = () -> {};
     private boolean closed;
 
-    /** What waited in a lane, and the ends of its topics at that time. */
-    private record Suspect(LaneStory.Stuck stuck, Map<TopicLane, Long> ends) {}
+    /** What a story had been offered when it looked for something, and the ends of its topics at that time. */
+    private record Suspect(Map<TopicLane, Long> offered, Map<TopicLane, Long> ends) {}
 
     LogStories(Vertx vertx, EventLog log, FactSource source, List<LaneStory> stories, Audience audience) {
         this.vertx = vertx;
@@ -71,7 +73,29 @@ final class LogStories implements LaneHandler {
 
     /** Begins to read at these next offsets, with a reader of this name that is the caller's to close. */
     Future<EventReader> read(String name, Map<TopicLane, Long> from) {
-        return log.read(name, from, this).onSuccess(this::lookForStuck);
+        return log.read(name, from, this).onSuccess(reader -> {
+            reader.whenCurrent(this::current);
+            lookForStuck(reader);
+        });
+    }
+
+    /** Succeeds when everything is told that has been read by now. */
+    Future<Void> told() {
+        List<long[]> read = stories.stream().map(LaneStory::offered).toList();
+        Promise<Void> told = Promise.promise();
+        afterTelling = () -> {
+            if (IntStream.range(0, read.size()).allMatch(lane -> lane(lane).hasTold(read.get(lane)))) {
+                afterTelling = () -> {};
+                told.complete();
+            }
+        };
+        afterTelling.run();
+        return told.future();
+    }
+
+    private void current(Set<TopicLane> lanes, Instant time) {
+        lanes.forEach(each -> lane(each.lane()).current(each.topic(), time));
+        resume();
     }
 
     @Override
@@ -110,11 +134,13 @@ final class LogStories implements LaneHandler {
         return stories.get(lane);
     }
 
-    /** Goes on after the audience was full. */
+    /** Goes on where something waits, such as after the audience was full. */
     void resume() {
-        if (!pending.isEmpty()) {
-            each((lane, story) -> advance(lane));
-        }
+        each((lane, story) -> {
+            if (!story.hasTold(story.offered()) || pending.keySet().stream().anyMatch(key -> key.lane() == lane)) {
+                advance(lane);
+            }
+        });
     }
 
     void close() {
@@ -128,29 +154,29 @@ final class LogStories implements LaneHandler {
             return;
         }
         LaneStory story = stories.get(lane);
-        List<Delivery> told = story.advance();
+        List<Delivery> told = story.advance(WallClock.system().instant());
         audience.hear(lane, told, story);
         for (Topic topic : Flow.TOPICS) {
             TopicLane key = new TopicLane(topic, lane);
-            if (story.isThrough(topic) && pending.containsKey(key)) {
+            if (story.takesMore(topic) && pending.containsKey(key)) {
                 pending.remove(key).complete();
             }
         }
+        afterTelling.run();
     }
 
     /**
-     * What waits is told without what it waits for, once everything that stood in its lane then has been offered or
-     * waits itself.
+     * A fact is told without what it needs, once everything has been offered that stood in that topic then.
      */
     private void lookForStuck(EventReader reader) {
         List<Future<?>> looks = new ArrayList<>();
         each((lane, story) -> {
-            if (story.stuck().wanted().isEmpty()) {
+            if (story.wanted().isEmpty()) {
                 suspects.remove(lane);
             } else if (suspects.containsKey(lane)) {
                 looks.add(reader.reached(suspects.get(lane).ends()).onSuccess(reached -> release(lane, reached)));
             } else {
-                looks.add(suspect(reader, lane, story.stuck()));
+                looks.add(suspect(reader, lane));
             }
         });
         Future.join(looks).onComplete(looked -> {
@@ -160,17 +186,23 @@ final class LogStories implements LaneHandler {
         });
     }
 
-    private Future<?> suspect(EventReader reader, int lane, LaneStory.Stuck stuck) {
-        Set<TopicLane> topics = new HashSet<>();
-        Flow.TOPICS.forEach(topic -> topics.add(new TopicLane(topic, lane)));
-        return reader.ends(topics).onSuccess(ends -> suspects.put(lane, new Suspect(stuck, ends)));
+    private Future<?> suspect(EventReader reader, int lane) {
+        long[] read = lane(lane).offered();
+        Map<TopicLane, Long> offered = new HashMap<>();
+        Flow.TOPICS.forEach(topic -> offered.put(new TopicLane(topic, lane), read[Flow.index(topic)]));
+        return reader.ends(offered.keySet()).onSuccess(ends -> suspects.put(lane, new Suspect(offered, ends)));
     }
 
     private void release(int lane, Set<TopicLane> reached) {
-        LaneStory story = stories.get(lane);
-        if (Flow.TOPICS.stream()
-                .allMatch(topic -> reached.contains(new TopicLane(topic, lane)) || !story.isThrough(topic))) {
-            story.settle(suspects.remove(lane).stuck());
+        LaneStory story = lane(lane);
+        Suspect suspect = suspects.get(lane);
+        if (suspect != null
+                && story.wanted()
+                        .filter(topic -> reached.contains(new TopicLane(topic, lane)))
+                        .isPresent()) {
+            suspects.remove(lane);
+            long[] offered = LogArchive.offsets(lane, suspect.offered()::get);
+            reached.forEach(each -> story.settle(each.topic(), offered));
             advance(lane);
         }
     }

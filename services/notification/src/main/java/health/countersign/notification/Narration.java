@@ -84,6 +84,7 @@ final class Narration {
                     reader = opened;
                     return opened.caughtUp();
                 })
+                .compose(v -> stories.told())
                 .onSuccess(v -> window.beginAnew())
                 .onSuccess(v -> noting = Optional.of(vertx.setPeriodic(NOTE_MILLIS, tick -> note())));
     }
@@ -118,7 +119,7 @@ final class Narration {
         return agreed.consortium().document();
     }
 
-    private LaneMemory memory(Function<ChangeId, Optional<ChangeFacts>> elsewhere) {
+    private LaneMemory memory(Function<ChangeId, Optional<LifeOfChange>> elsewhere) {
         return new LaneMemory(agreed.sentences(), size / document().lanes(), elsewhere);
     }
 

@@ -18,6 +18,7 @@ final class Replay implements LogStories.Audience {
     private final Runnable signal;
     private LogStories stories;
     private EventReader reader;
+    private boolean wasFull;
     private boolean closed;
 
     /** @param signal is run whenever there is something new to take */
@@ -41,12 +42,14 @@ final class Replay implements LogStories.Audience {
     @Override
     public void hear(int lane, List<Delivery> told, LaneStory story) {
         entries.addAll(told);
+        wasFull |= isFull();
         signal.run();
     }
 
     Optional<Delivery> poll() {
         Optional<Delivery> next = Optional.ofNullable(entries.poll());
-        if (stories != null && entries.size() < FULL / 2) {
+        if (stories != null && wasFull && entries.size() < FULL / 2) {
+            wasFull = false;
             stories.resume();
         }
         return next;

@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LaneStoryTest {
@@ -26,18 +26,72 @@ class LaneStoryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34})
-    void anyInterleavingOfTheTopicsTellsTheSameStoryOfEachChange(long seed) {
+    void anyInterleavingOfTheTopicsTellsTheSameInTheSameOrder(long seed) {
         Script script = Script.of(CAST, seed, 25);
-
-        Map<ChangeId, Set<String>> straight = stories(Telling.of(script, 0));
+        List<String> straight = story(Telling.of(script, 0));
 
         for (int order = 1; order <= 20; order++) {
             Telling telling = Telling.of(script, order);
-            assertThat(stories(telling)).isEqualTo(straight);
+
+            assertThat(story(telling)).isEqualTo(straight);
             byChange(telling).values().forEach(LaneStoryTest::isInOrder);
             assertThat(telling.told().stream().map(Notification::id)).doesNotHaveDuplicates();
-            assertThat(Flow.TOPICS).allMatch(telling.story()::isThrough);
+            assertThat(telling.isThrough()).isTrue();
         }
+    }
+
+    @Test
+    void anOutcomeIsToldAtOnceWithWhatItNeedsAndAnAnswerThatNothingNeedsWhenNoOutcomeCanComeBeforeIt() {
+        Play play = new Play(CAST, 7);
+        Proposal proposal = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
+        LaneStory story = story();
+        Instant now = Instant.ofEpochSecond(100);
+        story.offer(Topic.PROPOSALS, List.of(at(100, fact(Topic.PROPOSALS, 0, play.submitted(proposal)))), 1);
+        story.offer(
+                Topic.ANSWERS,
+                List.of(
+                        at(100, fact(Topic.ANSWERS, 0, play.approved(proposal, Cast.ST_MARY))),
+                        at(100, fact(Topic.ANSWERS, 1, play.approved(proposal, Cast.MERIDIAN)))),
+                2);
+        story.offer(
+                Topic.OUTCOMES, List.of(at(100, fact(Topic.OUTCOMES, 0, play.endorsed(proposal, Cast.ST_MARY)))), 1);
+
+        assertThat(steps(story, now)).containsExactly(Step.SUBMITTED, Step.APPROVED, Step.DECIDED);
+        assertThat(steps(story, now.plus(LaneStory.DELAY))).isEmpty();
+        assertThat(steps(story, now.plusSeconds(3))).containsExactly(Step.APPROVED);
+    }
+
+    @Test
+    void nobodyWaitsForABrokerWhoseClockIsAhead() {
+        Play play = new Play(CAST, 7);
+        Proposal proposal = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
+        LaneStory story = story();
+
+        story.offer(Topic.PROPOSALS, List.of(at(3_600, fact(Topic.PROPOSALS, 0, play.submitted(proposal)))), 1);
+
+        assertThat(steps(story, Instant.EPOCH)).containsExactly(Step.SUBMITTED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "3600, false"})
+    void aFullBacklogIsToldToFindWhatIsBehindItUnlessItEndsMuchLater(long second, boolean toldFirst) {
+        Play play = new Play(CAST, 7);
+        Proposal unknown = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
+        Event other = play.submitted(play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE));
+        LaneStory story = story();
+        story.offer(Topic.OUTCOMES, List.of(fact(Topic.OUTCOMES, 0, expired(unknown))), 1);
+        story.offer(
+                Topic.PROPOSALS,
+                IntStream.range(0, Backlog.MOST)
+                        .mapToObj(offset -> at(second, fact(Topic.PROPOSALS, offset, other)))
+                        .toList(),
+                Backlog.MOST);
+
+        steps(story, Telling.LATER);
+
+        assertThat(story.wanted().isPresent()).isEqualTo(toldFirst);
+        assertThat(story.takesMore(Topic.PROPOSALS)).isTrue();
+        assertThat(story.memory().unattributed()).isEqualTo(toldFirst ? 0 : 1);
     }
 
     @Test
@@ -47,9 +101,9 @@ class LaneStoryTest {
         LaneStory story = story();
 
         story.offer(Topic.ANSWERS, List.of(fact(Topic.ANSWERS, 4, play.approved(proposal, Cast.ST_MARY))), 5);
-        List<Delivery> before = story.advance();
+        List<Delivery> before = advance(story);
         story.offer(Topic.PROPOSALS, List.of(fact(Topic.PROPOSALS, 9, play.submitted(proposal))), 10);
-        List<Delivery> after = story.advance();
+        List<Delivery> after = advance(story);
 
         assertThat(before).isEmpty();
         assertThat(after).extracting(LaneStoryTest::step).containsExactly(Step.SUBMITTED, Step.APPROVED);
@@ -68,14 +122,13 @@ class LaneStoryTest {
                         fact(Topic.ANSWERS, 0, play.approved(unknown, Cast.ST_MARY)),
                         fact(Topic.ANSWERS, 1, play.approved(known, Cast.ST_MARY))),
                 2);
-        List<Delivery> before = story.advance();
-        LaneStory.Stuck stuck = story.stuck();
-
-        story.settle(stuck);
-        List<Delivery> after = story.advance();
+        List<Delivery> before = advance(story);
+        Optional<Topic> wanted = story.wanted();
+        story.settle(Topic.PROPOSALS, story.offered());
+        List<Delivery> after = advance(story);
 
         assertThat(before).extracting(LaneStoryTest::step).containsExactly(Step.SUBMITTED);
-        assertThat(stuck.wanted()).containsExactly(Topic.PROPOSALS);
+        assertThat(wanted).contains(Topic.PROPOSALS);
         assertThat(after).extracting(LaneStoryTest::step).containsExactly(Step.APPROVED);
         assertThat(story.memory().unattributed()).isEqualTo(1);
     }
@@ -96,11 +149,11 @@ class LaneStoryTest {
                         fact(Topic.OUTCOMES, 0, expired(proposals.get(1))),
                         fact(Topic.OUTCOMES, 1, expired(proposals.get(2)))),
                 2);
-        story.advance();
+        advance(story);
 
         story.offer(Topic.OUTCOMES, List.of(fact(Topic.OUTCOMES, 2, expired(proposals.get(0)))), 3);
 
-        assertThat(story.advance()).extracting(LaneStoryTest::step).containsExactly(Step.EXPIRED);
+        assertThat(advance(story)).extracting(LaneStoryTest::step).containsExactly(Step.EXPIRED);
     }
 
     @Test
@@ -120,7 +173,7 @@ class LaneStoryTest {
                 3);
         story.offer(Topic.OUTCOMES, List.of(at(3, fact(Topic.OUTCOMES, 7, expired(ended)))), 8);
 
-        story.advance();
+        advance(story);
 
         assertThat(story.lookback()[Flow.index(Topic.PROPOSALS)]).isEqualTo(2);
         assertThat(story.memory().life(before.id())).isPresent();
@@ -140,11 +193,22 @@ class LaneStoryTest {
                         fact(Topic.ANSWERS, 1, play.refused(proposal, Cast.ST_MARY, "second-thoughts", ""))),
                 2);
 
-        assertThat(story.advance()).extracting(LaneStoryTest::step).containsExactly(Step.SUBMITTED, Step.APPROVED);
+        assertThat(advance(story)).extracting(LaneStoryTest::step).containsExactly(Step.SUBMITTED, Step.APPROVED);
     }
 
     private static Event expired(Proposal proposal) {
         return new Event.ProposalExpired(Subject.of(proposal), Instant.EPOCH);
+    }
+
+    /** What is told long after all that was offered. */
+    private static List<Delivery> advance(LaneStory story) {
+        Flow.TOPICS.forEach(topic -> story.current(topic, Telling.LATER));
+        return story.advance(Telling.LATER);
+    }
+
+    private static List<Step> steps(LaneStory story, Instant now) {
+        Flow.TOPICS.forEach(topic -> story.current(topic, now));
+        return story.advance(now).stream().map(LaneStoryTest::step).toList();
     }
 
     private static Step step(Delivery told) {
@@ -174,13 +238,10 @@ class LaneStoryTest {
                         notification -> notification.change().subject().change()));
     }
 
-    private static Map<ChangeId, Set<String>> stories(Telling telling) {
-        return byChange(telling).entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey,
-                        entry -> entry.getValue().stream()
-                                .map(notification -> notification.id() + notification.data())
-                                .collect(Collectors.toCollection(TreeSet::new))));
+    private static List<String> story(Telling telling) {
+        return telling.told().stream()
+                .map(notification -> notification.id() + notification.data())
+                .toList();
     }
 
     /** What is caused comes after its cause. */

@@ -14,6 +14,8 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
@@ -39,6 +41,7 @@ final class Receiver {
     }
 
     private final List<Post> posts = new CopyOnWriteArrayList<>();
+    private final Queue<HttpServerRequest> unanswered = new ConcurrentLinkedQueue<>();
     private final HttpServer server;
     private volatile Function<JsonObject, Integer> answer;
 
@@ -57,7 +60,9 @@ final class Receiver {
         posts.add(new Post(body, headers, verifies(SECRET, body, headers), status));
         if (status == BREAK) {
             request.connection().close();
-        } else if (status != SILENCE) {
+        } else if (status == SILENCE) {
+            unanswered.add(request);
+        } else {
             request.response()
                     .setStatusCode(status)
                     .putHeader("retry-after", status == 429 ? "3600" : "0")
@@ -76,6 +81,14 @@ final class Receiver {
 
     void answer(Function<JsonObject, Integer> next) {
         answer = next;
+    }
+
+    /** Accepts what it was silent about, and says how many requests it has had. */
+    int answerAtLast() {
+        for (int left = unanswered.size(); left > 0; left--) {
+            unanswered.remove().response().setStatusCode(204).end();
+        }
+        return posts.size();
     }
 
     String url(String host) {

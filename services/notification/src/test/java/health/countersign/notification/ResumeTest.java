@@ -23,7 +23,7 @@ class ResumeTest {
 
             assertThat(sum(first, cut, other.after(decoded(cursor), progress -> {})))
                     .as("cut %d", cut)
-                    .containsExactlyInAnyOrderElementsOf(ids(first));
+                    .containsExactlyElementsOf(ids(first));
         }
     }
 
@@ -39,8 +39,8 @@ class ResumeTest {
 
             assertThat(sum(first, cut, replay.after(progress, at -> {})))
                     .as("cut %d of %d", cut, seed)
-                    .containsExactlyInAnyOrderElementsOf(ids(first));
-            assertThat(Flow.TOPICS).allMatch(replay.story()::isThrough);
+                    .containsExactlyElementsOf(ids(first));
+            assertThat(replay.isThrough()).isTrue();
         }
     }
 

@@ -22,12 +22,16 @@ final class Script {
     private final Play play;
     private final Map<Topic, List<Fact>> facts = new EnumMap<>(Topic.class);
 
+    private final List<Event> late = new ArrayList<>();
+    private Instant time = Instant.EPOCH;
+
     private Script(Play play) {
         this.play = play;
         Flow.TOPICS.forEach(topic -> facts.put(topic, new ArrayList<>()));
     }
 
-    /** Batches of changes, some of them refused, each written before the next begins; some facts are written twice. */
+    /** Batches of changes, some of them refused, each written before the next begins; some facts are written twice, and
+     * some come late, or again, at any time. */
     static Script of(Cast cast, long seed, int batches) {
         Script script = new Script(new Play(cast, seed));
         for (int batch = 0; batch < batches; batch++) {
@@ -62,6 +66,8 @@ final class Script {
             write(Topic.ANSWERS, play.refused(proposal, Cast.ST_MARY, "encounter-outside", ""));
             write(Topic.ANSWERS, play.refused(proposal, Cast.LAKESIDE, "encounter-outside", ""));
             write(Topic.OUTCOMES, play.rejected(proposal, Cast.LAKESIDE, Cast.ST_MARY));
+            late.add(play.submitted(proposal));
+            late.add(play.rejected(proposal, Cast.LAKESIDE, Cast.ST_MARY));
             return;
         }
         write(Topic.ANSWERS, play.approved(proposal, Cast.NORTHSTAR));
@@ -70,18 +76,30 @@ final class Script {
             write(Topic.ANSWERS, play.approved(proposal, Cast.ST_MARY));
         }
         write(Topic.OUTCOMES, play.endorsed(proposal, Cast.NORTHSTAR, Cast.ST_MARY));
+        late.add(play.approved(proposal, Cast.MERIDIAN));
+        late.add(play.approved(proposal, Cast.NORTHSTAR));
         endorsed.add(proposal);
     }
 
     private void write(Topic topic, Event event) {
         write(topic, event, List.of());
+        if (!late.isEmpty() && play.random().nextInt(3) == 0) {
+            Event next = late.remove(0);
+            write(
+                    Flow.TOPICS.stream()
+                            .filter(each -> each.takes(next))
+                            .findFirst()
+                            .orElseThrow(),
+                    next,
+                    List.of());
+        }
     }
 
     private void write(Topic topic, Event event, List<ChangeId> changes) {
         List<Fact> written = facts.get(topic);
         Place place = new Place(topic, LANE, written.size() * 2L, 0);
         boolean draft = event instanceof BatchDrafted;
-        written.add(new Fact(
-                place, Instant.ofEpochMilli(written.size()), event, play.epoch(), draft ? changes : List.of()));
+        time = time.plusMillis(play.random().nextInt(4) == 0 ? play.random().nextInt(2_000) : 0);
+        written.add(new Fact(place, time, event, play.epoch(), draft ? changes : List.of()));
     }
 }

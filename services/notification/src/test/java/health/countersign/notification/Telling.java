@@ -2,7 +2,9 @@ package health.countersign.notification;
 
 import health.countersign.domain.ChangeId;
 import health.countersign.platform.log.Topic;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,9 @@ import java.util.function.Predicate;
 
 /** Reads a script's topics side by side in an order that a seed decides, and keeps what is told. */
 final class Telling {
+    /** Long after everything in a script. */
+    static final Instant LATER = Instant.parse("2000-01-01T00:00:00Z");
+
     private final LaneStory story;
     private final Window window;
     private final List<Notification> told = new ArrayList<>();
@@ -32,11 +37,11 @@ final class Telling {
     /** Tells again what comes after a progress, with what this telling knows of changes that began before. */
     Telling again(Script script, long seed, Marks progress) {
         long[] from = progress.lookback();
-        LaneMemory memory = memory(change -> story.memory().factsBefore(change, from));
+        LaneMemory memory = memory(change -> story.memory().lifeBefore(change, from));
         return of(memory, script, seed, from, progress.copy()::has);
     }
 
-    private static LaneMemory memory(Function<ChangeId, Optional<ChangeFacts>> elsewhere) {
+    private static LaneMemory memory(Function<ChangeId, Optional<LifeOfChange>> elsewhere) {
         return new LaneMemory(new Sentences(Map.of()), 10_000, elsewhere);
     }
 
@@ -58,26 +63,39 @@ final class Telling {
                 new ArrayList<>(script.facts(topic).stream()
                         .filter(fact -> fact.place().offset() >= from[Flow.index(topic)])
                         .toList())));
-        rest.values().removeIf(List::isEmpty);
         List<Topic> left = new ArrayList<>(rest.keySet());
         while (!left.isEmpty()) {
             Topic topic = left.get(random.nextInt(left.size()));
             List<Fact> facts = rest.get(topic);
-            int count = 1 + random.nextInt(Math.min(4, facts.size()));
-            List<Fact> poll = List.copyOf(facts.subList(0, count));
-            facts.subList(0, count).clear();
-            offer(topic, poll);
-            if (facts.isEmpty()) {
+            int count = Math.min(random.nextInt(5), facts.size());
+            if (count > 0) {
+                story.offer(
+                        topic,
+                        List.copyOf(facts.subList(0, count)),
+                        facts.get(count - 1).place().offset() + 1);
+                facts.subList(0, count).clear();
+            } else if (facts.isEmpty()) {
+                readToEnd(story, topic);
                 left.remove(topic);
+            } else {
+                // The next record can be read as late as the tolerance allows.
+                story.current(topic, facts.get(0).time().plus(LaneStory.TOLERANCE));
             }
+            List<Delivery> news = story.advance(LATER);
+            news.forEach(each -> told.add(each.notification()));
+            window.add(Script.LANE, news, story.frontier(), story.lookback());
         }
     }
 
-    private void offer(Topic topic, List<Fact> poll) {
-        story.offer(topic, poll, poll.get(poll.size() - 1).place().offset() + 1);
-        List<Delivery> news = story.advance();
-        news.forEach(each -> told.add(each.notification()));
-        window.add(Script.LANE, news, story.frontier(), story.lookback());
+    private static void readToEnd(LaneStory story, Topic topic) {
+        long[] everything = new long[Flow.TOPICS.size()];
+        Arrays.fill(everything, Long.MAX_VALUE);
+        story.current(topic, LATER);
+        story.settle(topic, everything);
+    }
+
+    boolean isThrough() {
+        return story.hasTold(story.offered());
     }
 
     List<Notification> told() {
@@ -86,10 +104,6 @@ final class Telling {
 
     Window window() {
         return window;
-    }
-
-    LaneStory story() {
-        return story;
     }
 
     /** What somebody hears who goes on from here in this telling's window. */

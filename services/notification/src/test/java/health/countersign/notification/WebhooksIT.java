@@ -118,36 +118,63 @@ class WebhooksIT {
                 .hasSize(BREAKS);
     }
 
+    /** One replica tells as it happens; the one that goes on reads it all from the log. */
     @Test
     void aKilledReplicaChangesNothing() throws Exception {
         String cursor = Follower.now(stage);
         Receiver receiver = receiver(event -> sequence(event) <= 20 ? 204 : Receiver.SILENCE);
         hooks.create(Hooks.to(receiver).put("url", receiver.url("127.0.0.1")));
+        Follower live = new Follower(stage, cursor);
         Follower socket = new Follower(stage, cursor);
         Follower sse = new Follower(stage, cursor);
+        List<CardId> cards = cards(4);
+        int all = 5 * cards.size() * (STEPS + 1);
         try (ChildReplica child = ChildReplica.start(stage, directory, SETTINGS)) {
-            stage.restart(WINDOW, Stage.USUAL, child::awaitLead);
-            cards(10).forEach(WebhooksIT::change);
-            socket.takeByWebsocket(child.port(), 25);
-            sse.takeBySse(child.port(), 33);
-            await().until(() -> receiver.posts().size() >= 27);
-
-            child.kill();
+            stage.restart(WINDOW, Stage.USUAL, () -> {
+                child.awaitLead();
+                overlappingChanges(cards, 5);
+                live.takeByWebsocket(child.port(), all);
+                socket.takeByWebsocket(child.port(), 25);
+                sse.takeBySse(child.port(), 33);
+                await().until(() -> receiver.posts().size() > 20);
+                child.kill();
+                receiver.answer(event -> 204);
+            });
         }
-        receiver.answer(event -> 204);
-        cards(5).forEach(WebhooksIT::change);
-
-        int all = 15 * STEPS;
         socket.takeByWebsocket(stage.port(), all - 25);
         sse.takeBySse(stage.port(), all - 33);
+
         await().until(() -> receiver.accepted().stream().distinct().count() == all);
         List<JsonObject> posted =
                 receiver.posts().stream().map(Receiver.Post::event).distinct().toList();
         assertThat(posted.stream().map(WebhooksIT::sequence).sorted())
                 .containsExactlyElementsOf(IntStream.rangeClosed(1, all).boxed().toList());
         assertThat(byCard(posted, WebhooksIT::id))
+                .isEqualTo(byCard(live.events(), WebhooksIT::id))
                 .isEqualTo(byCard(socket.events(), WebhooksIT::id))
                 .isEqualTo(byCard(sse.events(), WebhooksIT::id));
+    }
+
+    /** A card's next change is submitted while the one before is open, and each gets a late approval. */
+    private static void overlappingChanges(List<CardId> cards, int each) {
+        for (CardId card : cards) {
+            int lane = card.lane(Cast.LANES);
+            List<Proposal> proposals = Stream.generate(() -> play.propose(card, Section.IDENTITY, Cast.ST_MARY))
+                    .limit(each)
+                    .toList();
+            for (int i = 0; i < each; i++) {
+                stage.append(Topic.PROPOSALS, lane, play.submitted(proposals.get(i)));
+                if (i > 0) {
+                    commitWithLateApproval(proposals.get(i - 1), lane);
+                }
+            }
+            commitWithLateApproval(proposals.get(each - 1), lane);
+        }
+    }
+
+    private static void commitWithLateApproval(Proposal proposal, int lane) {
+        stage.commit(play, List.of(proposal), Cast.LAKESIDE, Cast.MERIDIAN);
+        stage.append(Topic.ANSWERS, lane, play.approved(proposal, Cast.RIVERSIDE));
     }
 
     @Test
@@ -169,17 +196,19 @@ class WebhooksIT {
     }
 
     @Test
-    void silentAndFailingEndpointsDelayNoOtherAndAFailingCardNoOtherCard() throws Exception {
+    void slowSilentAndFailingEndpointsDelayNoOtherAndAFailingCardNoOtherCard() throws Exception {
         List<CardId> cards = cards(20);
         Predicate<JsonObject> held =
                 event -> event.getString("subject").equals(cards.get(0).value());
         Receiver silent = receiver(event -> Receiver.SILENCE);
         Receiver failing = receiver(event -> 500);
         Receiver choosy = receiver(event -> held.test(event) ? 500 : 204);
+        Receiver slow = receiver(event -> Receiver.SILENCE);
         Receiver good = receiver(event -> 204);
         String full = hooks.create(Hooks.to(silent));
         hooks.create(Hooks.to(failing));
         String path = hooks.create(Hooks.to(choosy));
+        hooks.create(Hooks.to(slow));
         hooks.create(Hooks.to(good));
 
         cards.forEach(WebhooksIT::change);
@@ -191,6 +220,9 @@ class WebhooksIT {
         choosy.answer(event -> 204);
         hooks.send("POST", path + "/resume", null, 202);
         assertThat(byCard(choosy.accepted(20 * STEPS), WebhooksIT::id))
+                .isEqualTo(byCard(good.accepted(), WebhooksIT::id));
+        await().until(() -> slow.answerAtLast() == 20 * STEPS);
+        assertThat(byCard(slow.posts().stream().map(Receiver.Post::event).toList(), WebhooksIT::id))
                 .isEqualTo(byCard(good.accepted(), WebhooksIT::id));
     }
 

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.common.TopicPartition;
 
@@ -26,19 +26,18 @@ import org.apache.kafka.common.TopicPartition;
 public final class EventReader {
     private final Context context;
     private final KafkaReadStream<String, Fetched.Decoded> stream;
+    private final RecordConsumer kafka;
     private final LanePump pump;
     /** Lanes that have not yet reached what was their end at the start, and that end. */
     private final Map<TopicPartition, Long> behind = new HashMap<>();
 
     private final Promise<Void> caughtUp = Promise.promise();
     private final Promise<Void> ended = Promise.promise();
+    private Optional<BiConsumer<Set<TopicLane>, Instant>> whenCurrent = Optional.empty();
 
-    EventReader(
-            Vertx vertx,
-            Consumer<String, Fetched.Decoded> kafka,
-            Function<TopicLane, Lane> lanes,
-            Admission admission) {
+    EventReader(Vertx vertx, RecordConsumer kafka, Function<TopicLane, Lane> lanes, Admission admission) {
         this.context = vertx.getOrCreateContext();
+        this.kafka = kafka;
         this.stream = KafkaReadStream.create(vertx, kafka);
         this.pump = new LanePump(vertx, stream, lanes, admission)
                 .between(this::lookAround)
@@ -60,6 +59,14 @@ public final class EventReader {
     /** Succeeds once everything that stood in the lanes at the start has been handled. */
     public Future<Void> caughtUp() {
         return caughtUp.future();
+    }
+
+    /**
+     * Tells after each poll, at least every second, in which lanes everything is handled that could be read at a time. It
+     * asks Kafka nothing, and is wrong for a lane whose broker does not answer.
+     */
+    public void whenCurrent(BiConsumer<Set<TopicLane>, Instant> listener) {
+        whenCurrent = Optional.of(listener);
     }
 
     /** The offsets after everything that stands in these lanes now. */
@@ -173,7 +180,15 @@ public final class EventReader {
         return Future.all(seeks).mapEmpty();
     }
 
+    private void tellCurrent(BiConsumer<Set<TopicLane>, Instant> listener) {
+        RecordConsumer.Current current = kafka.current();
+        listener.accept(
+                current.lanes().stream().filter(this::idle).map(TopicLane::of).collect(Collectors.toSet()),
+                current.time());
+    }
+
     private Future<Void> lookAround() {
+        whenCurrent.ifPresent(this::tellCurrent);
         List<Future<Void>> looks = new HashMap<>(behind)
                 .entrySet().stream()
                         .map(end -> whenReached(end.getKey(), end.getValue(), () -> behind.remove(end.getKey())))

@@ -1,10 +1,13 @@
 package health.countersign.platform.log;
 
 import health.countersign.platform.operations.FatalErrors;
+import health.countersign.platform.operations.WallClock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -27,7 +30,11 @@ class RecordConsumer extends GatheringConsumer<String, Fetched.Decoded> {
 
     private static final Duration CLOSE = Duration.ofSeconds(3);
 
+    /** Lanes of which a poll that began at this time left nothing behind. */
+    record Current(Set<TopicPartition> lanes, Instant time) {}
+
     private final boolean ofGroup;
+    private volatile Optional<Current> current = Optional.empty();
 
     RecordConsumer(Map<String, Object> config, Duration gather) {
         this(config, gather, new EventCodec.Deserializer());
@@ -48,7 +55,14 @@ class RecordConsumer extends GatheringConsumer<String, Fetched.Decoded> {
     @Override
     public final ConsumerRecords<String, Fetched.Decoded> poll(Duration timeout) {
         try {
-            return records(timeout);
+            Instant begun = WallClock.system().instant();
+            ConsumerRecords<String, Fetched.Decoded> records = records(timeout);
+            if (current.isPresent()) {
+                Set<TopicPartition> lanes = new HashSet<>(assignment());
+                lanes.removeIf(lane -> !isAtEnd(lane));
+                current = Optional.of(new Current(lanes, begun));
+            }
+            return records;
         } catch (InvalidOffsetException unknown) {
             if (!ofGroup) {
                 throw unknown;
@@ -61,6 +75,19 @@ class RecordConsumer extends GatheringConsumer<String, Fetched.Decoded> {
             FatalErrors.uncaught(error);
             throw new KafkaException("a poll ended with " + error, error);
         }
+    }
+
+    /** As of the last poll; polls find that out from the first question on. For any thread. */
+    final Current current() {
+        if (current.isEmpty()) {
+            current = Optional.of(new Current(Set.of(), Instant.EPOCH));
+        }
+        return current.get();
+    }
+
+    /** By what the last fetch said: nobody is asked. */
+    boolean isAtEnd(TopicPartition lane) {
+        return currentLag(lane).orElse(1) <= 0;
     }
 
     /** What a poll brings. */

@@ -69,6 +69,16 @@ final class TailConsumer extends RecordConsumer {
         }
     }
 
+    @Override
+    boolean isAtEnd(TopicPartition lane) {
+        OffsetAndMetadata next = followed.get(lane);
+        return next == null
+                ? super.isAtEnd(lane)
+                : tail.from(lane, next.offset())
+                        .filter(news -> news.records().isEmpty())
+                        .isPresent();
+    }
+
     private Duration shorter(Duration left) {
         return followed.isEmpty() || left.compareTo(OWN_FETCH) < 0 ? left : OWN_FETCH;
     }
