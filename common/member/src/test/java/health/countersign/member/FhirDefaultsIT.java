@@ -274,6 +274,18 @@ class FhirDefaultsIT extends Ward {
     }
 
     @Test
+    void theAnswerToAWriteIsCompressedOnce() throws Exception {
+        String name = "x".repeat(2_000);
+        String person = "{'resourceType':'Patient','name':[{'text':'%s'}]}".formatted(name);
+
+        HttpResponse<Buffer> packed = send("POST /Patient", person, "accept-encoding", "gzip", "prefer", "wait=25");
+
+        assertThat(new GZIPInputStream(new ByteArrayInputStream(packed.body().getBytes())))
+                .asString(StandardCharsets.UTF_8)
+                .contains(name);
+    }
+
+    @Test
     void aLimitNamesItself() throws Exception {
         Buffer empties = Buffer.buffer();
         Buffer empty = gzip(new byte[0]);

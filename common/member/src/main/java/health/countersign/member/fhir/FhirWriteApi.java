@@ -12,7 +12,6 @@ import health.countersign.member.http.ReadRecorder;
 import health.countersign.member.identity.Work;
 import health.countersign.member.store.Once.Made;
 import health.countersign.platform.http.Answer;
-import health.countersign.platform.http.Gzip;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -104,7 +103,6 @@ final class FhirWriteApi {
                         .compose(v ->
                                 done.run().isUndecided() ? writer.away() : Future.succeededFuture(List.<String>of()))
                         .compose(away -> work.compute(() -> answer(context, done, away)))
-                        .compose(answer -> Gzip.answer(context, answer))
                         .compose(answer -> send(context, done, answer)))
                 .recover(failure -> FhirAnswer.failed(context, failure))
                 .onFailure(context::fail);
