@@ -85,9 +85,13 @@ class RecordConsumer extends GatheringConsumer<String, Fetched.Decoded> {
         return current.get();
     }
 
-    /** By what the last fetch said: nobody is asked. */
+    /** By what the last fetch said. It must not fail: the records of the poll would be lost. */
     boolean isAtEnd(TopicPartition lane) {
-        return currentLag(lane).orElse(1) <= 0;
+        try {
+            return currentLag(lane).orElse(1) <= 0;
+        } catch (KafkaException unknown) {
+            return false;
+        }
     }
 
     /** What a poll brings. */
