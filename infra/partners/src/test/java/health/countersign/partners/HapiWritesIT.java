@@ -24,7 +24,6 @@ import org.hl7.fhir.r4.model.Coding;
 import org.hl7.fhir.r4.model.Encounter;
 import org.hl7.fhir.r4.model.IdType;
 import org.hl7.fhir.r4.model.Observation;
-import org.hl7.fhir.r4.model.OperationOutcome;
 import org.hl7.fhir.r4.model.Patient;
 import org.hl7.fhir.r4.model.Quantity;
 import org.hl7.fhir.r4.model.Reference;
@@ -175,14 +174,13 @@ class HapiWritesIT {
     }
 
     @Test
-    void aCompressedBodyIsRefusedInWordsOfFhir() {
+    void aCompressedBodyIsTaken() {
         IGenericClient compressing = Hapi.client(organizations, "hospital-a");
         compressing.registerInterceptor(new GZipContentInterceptor());
 
-        assertThatThrownBy(() -> compressing.create().resource(new Patient()).execute())
-                .isInstanceOfSatisfying(BaseServerResponseException.class, refused -> {
-                    assertThat(refused.getStatusCode()).isEqualTo(415);
-                    assertThat(refused.getOperationOutcome()).isInstanceOf(OperationOutcome.class);
-                });
+        Patient person = new Patient();
+        person.addName().setFamily("Compressed");
+
+        assertThat(compressing.create().resource(person).execute().getCreated()).isTrue();
     }
 }
