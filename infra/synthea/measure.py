@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures a directory of FHIR R4 bundles (.json, .json.gz): the numbers behind docs/data.md.
+"""Measures a directory of FHIR R4 bundles (.json, .json.gz): the numbers behind infra/synthea/data.md.
 
 usage: measure.py DIRECTORY
 Uses only the standard library.

@@ -44,9 +44,9 @@ import java.util.zip.ZipFile;
 
 /**
  * Verifies a pack of Countersign: {@code java Verify.java PACK [CONSORTIUM]}. It needs only a JDK 17 or newer, and was
- * written from docs/proof.md, docs/protocol.md and docs/ledger.md without using any code of Countersign. Read it from
- * the top: the verdict, the pack, the consortium, its amendments, a lane, a change, then conditions, signatures and
- * JSON.
+ * written from docs/pack-format.md, docs/protocol.md and docs/ledger.md without using any code of Countersign. Read it
+ * from the top: the verdict, the pack, the consortium, its amendments, a lane, a change, then conditions, signatures
+ * and JSON.
  *
  * <p>The exit code is 0 if everything is valid, 1 if something is not (it is named), 2 if the file is not a pack.
  */

@@ -11,7 +11,7 @@ import json
 import pathlib
 
 HERE = pathlib.Path(__file__).parent
-TABLE = HERE / "../../../main/resources/health/countersign/member/review/content-v1.txt"
+TABLE = HERE / "../../../main/resources/health/countersign/member/review/resource/content-v1.txt"
 ROWS = {cells[0]: cells[1:] for cells in map(str.split, TABLE.read_text().splitlines()) if cells[0] != "#"}
 ROWS.pop("type")
 LOINC = "http://loinc.org"

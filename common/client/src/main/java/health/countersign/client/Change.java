@@ -29,6 +29,11 @@ public final class Change {
         return this;
     }
 
+    /** The same, in UTF-8. */
+    public Change entry(byte[] resource) {
+        return entry(Buffer.buffer(resource));
+    }
+
     /** Adds a citation as the service that gave it wrote it. */
     public Change citation(Buffer citation) {
         citations.add(citation);

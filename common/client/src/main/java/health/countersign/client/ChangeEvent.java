@@ -17,6 +17,11 @@ public record ChangeEvent(
     private static final String PREFIX = "health.countersign.";
     private static final String SUFFIX = ".v1";
 
+    /** Whether the change is final with this step. */
+    public boolean isLast() {
+        return step.equals("committed") || step.equals("rejected") || step.equals("expired");
+    }
+
     static ChangeEvent of(JsonObject message) {
         JsonObject event = message.getJsonObject("event");
         String type = event.getString("type");

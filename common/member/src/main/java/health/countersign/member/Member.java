@@ -5,38 +5,38 @@ import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Section;
 import health.countersign.ledger.Ledger;
-import health.countersign.member.amend.AmendmentDesk;
+import health.countersign.member.amend.AmendmentHandler;
 import health.countersign.member.answer.LostOutcomes;
-import health.countersign.member.answer.Resources;
-import health.countersign.member.answer.ReviewDesk;
+import health.countersign.member.answer.ReviewHandler;
 import health.countersign.member.answer.Reviewer;
-import health.countersign.member.answer.TimeDesk;
-import health.countersign.member.attachment.AttachmentDesk;
+import health.countersign.member.answer.TimeHandler;
 import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.member.attachment.AttachmentHandler;
+import health.countersign.member.card.ParsedEntries;
 import health.countersign.member.cite.ClaimCitations;
 import health.countersign.member.emergency.EmergencyElsewhere;
-import health.countersign.member.erase.ReceiptDesk;
-import health.countersign.member.fhir.CardJoiner;
+import health.countersign.member.erase.ReceiptHandler;
 import health.countersign.member.fhir.FhirApi;
 import health.countersign.member.fhir.FhirSettings;
+import health.countersign.member.fhir.write.CardJoiner;
 import health.countersign.member.http.Certificates;
 import health.countersign.member.http.MemberApi;
 import health.countersign.member.http.Scopes;
-import health.countersign.member.identity.Arrivals;
+import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
+import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.page.RecordPage;
 import health.countersign.member.reads.ReadsElsewhere;
-import health.countersign.member.regain.KeyDesk;
+import health.countersign.member.regain.KeyHandler;
 import health.countersign.member.review.RuleBook;
 import health.countersign.member.seal.AppliedLanes;
-import health.countersign.member.seal.SealDesk;
-import health.countersign.member.store.AttachmentSettings;
+import health.countersign.member.seal.SealHandler;
 import health.countersign.member.store.Database;
-import health.countersign.member.store.MissingContents;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.ResourceIndex;
-import health.countersign.member.store.Session;
+import health.countersign.member.store.engine.AttachmentSettings;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.ResourceIndex;
+import health.countersign.member.store.ledger.MissingContents;
+import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.submit.Author;
 import health.countersign.member.submit.Reminder;
 import health.countersign.member.submit.Repeater;
@@ -44,11 +44,11 @@ import health.countersign.member.submit.Resubmitter;
 import health.countersign.member.submit.Submitter;
 import health.countersign.member.view.CatchUp;
 import health.countersign.member.view.EpochListener;
+import health.countersign.member.view.FindingTexts;
 import health.countersign.member.view.LedgerView;
 import health.countersign.member.view.LogEnds;
-import health.countersign.member.view.LostOutcomeDesk;
-import health.countersign.member.view.OutcomeDesk;
-import health.countersign.member.view.Sentences;
+import health.countersign.member.view.LostOutcomeHandler;
+import health.countersign.member.view.OutcomeHandler;
 import health.countersign.platform.auth.Contacts;
 import health.countersign.platform.auth.Outbound;
 import health.countersign.platform.auth.OutboundClient;
@@ -73,7 +73,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One organization at work: it submits, reviews, seals and keeps its view. Lives on the context that makes it. */
+/**
+ * One organization at work: it submits, reviews, seals and keeps its read model. Lives on the context that makes it.
+ */
 public final class Member {
     /**
      * What an organization works with, opened by whoever runs it and closed by them.
@@ -95,12 +97,12 @@ public final class Member {
     private final Vertx vertx;
     private final MemberIdentity self;
     private final Tools tools;
-    private final Work work;
-    private final ReviewDesk reviews;
-    private final SealDesk seals;
-    private final TimeDesk time;
-    private final OutcomeDesk outcomes;
-    private final LostOutcomeDesk lostOutcomes;
+    private final StoreExecutor work;
+    private final ReviewHandler reviews;
+    private final SealHandler seals;
+    private final TimeHandler time;
+    private final OutcomeHandler outcomes;
+    private final LostOutcomeHandler lostOutcomes;
     private final LedgerView view;
     private final Submitter submitter;
     private final Repeater repeater;
@@ -108,69 +110,71 @@ public final class Member {
     private final Reminder reminder;
     private final MemberApi api;
     private final FhirApi fhir;
-    private final Arrivals arrivals;
+    private final ChangeWaiters arrivals;
     private final CatchUp catchUp;
     private final LogEnds logEnds;
-    private final KeyDesk keys;
-    private final ReceiptDesk receipts;
+    private final KeyHandler keys;
+    private final ReceiptHandler receipts;
     private final Reviewer reviewer;
-    private final AmendmentDesk amendments;
+    private final AmendmentHandler amendments;
     private final Contacts contacts;
     private final AttachmentFiles files;
-    private final AttachmentDesk attachments;
+    private final AttachmentHandler attachments;
     private EventConsumer consumer;
 
     public Member(Vertx vertx, MemberIdentity self, RuleBook rules, Tools tools) {
         this.vertx = vertx;
         this.self = self;
         this.tools = tools;
-        this.work = new Work(vertx, "member " + self.id(), tools.database());
-        this.arrivals = new Arrivals(vertx, tools.away());
-        Resources resources = new Resources();
+        this.work = new StoreExecutor(vertx, "member " + self.id(), tools.database());
+        this.arrivals = new ChangeWaiters(vertx, tools.away());
+        ParsedEntries resources = new ParsedEntries();
         Author author = new Author(self, resources, tools.clock(), tools.log()::time);
         LostOutcomes lost = new LostOutcomes(tools.outcomesKept());
         this.reviewer = new Reviewer(self, rules, resources, lost, tools.clock());
-        this.time = new TimeDesk(self.id(), tools.log());
-        this.lostOutcomes = new LostOutcomeDesk(self, toolsForLostOutcomes(), time, lost);
+        this.time = new TimeHandler(self.id(), tools.log());
+        this.lostOutcomes = new LostOutcomeHandler(self, toolsForLostOutcomes(), time, lost);
         this.catchUp = new CatchUp(vertx, work, self.id());
         this.logEnds = new LogEnds(tools.log(), self.document().lanes());
         this.files = new AttachmentFiles(vertx, work, tools.attachments(), tools.clock());
-        this.receipts = new ReceiptDesk(vertx, self, work, tools.log(), files);
-        this.keys = new KeyDesk(self, new KeyDesk.Tools(vertx, work, tools.log(), arrivals), reviewer, receipts::hear);
+        this.receipts = new ReceiptHandler(vertx, self, work, tools.log(), files);
+        this.keys = new KeyHandler(
+                self, new KeyHandler.Tools(vertx, work, tools.log(), arrivals), reviewer, receipts::hear);
         AppliedLanes lanes = new AppliedLanes(work, self.document().lanes());
-        this.seals = new SealDesk(self, work, lanes, tools.log());
+        this.seals = new SealHandler(self, work, lanes, tools.log());
         this.view = new LedgerView(self, new LedgerView.Tools(vertx, work, tools.ledger(), arrivals), lanes, seals);
-        this.reviews = new ReviewDesk(self, reviewer, work, tools.log(), arrivals, view::reach);
-        this.amendments = new AmendmentDesk(vertx, self, work, tools.log(), seals);
+        this.reviews = new ReviewHandler(self, reviewer, work, tools.log(), arrivals, view::reach);
+        this.amendments = new AmendmentHandler(vertx, self, work, tools.log(), seals);
         this.submitter = new Submitter(vertx, work, author, tools.log(), arrivals, seals::ledgerNanos);
         Resubmitter resubmitter = new Resubmitter(self, author, tools.clock());
-        this.outcomes = new OutcomeDesk(work, arrivals, resubmitter, submitter, view::reach);
+        this.outcomes = new OutcomeHandler(work, arrivals, resubmitter, submitter, view::reach);
         this.repeater = new Repeater(vertx, work, resubmitter, submitter);
         this.joiner = new CardJoiner(vertx, self, work, submitter);
         this.reminder = new Reminder(vertx, self, work, tools.log());
         this.contacts = new Contacts(self.id(), self::epoch);
-        this.attachments = new AttachmentDesk(self, toolsForAttachments(), reviewer, submitter);
-        MemberApi.Way way = new MemberApi.Way(ClaimCitations.of(vertx, self, work, outbound(), Scopes.CITE), submitter);
-        Sentences sentences = new Sentences(rules.catalogue());
+        this.attachments = new AttachmentHandler(self, toolsForAttachments(), reviewer, submitter);
+        MemberApi.SubmissionPipeline way = new MemberApi.SubmissionPipeline(
+                ClaimCitations.of(vertx, self, work, outbound(), Scopes.CITE), submitter);
+        FindingTexts sentences = new FindingTexts(rules.catalogue());
         this.api = new MemberApi(insideOfApi(way, sentences));
         this.fhir = new FhirApi(
-                new FhirApi.Inside(self, work, way, arrivals, tools.clock(), sentences, files), tools.fhir());
+                new FhirApi.Dependencies(self, work, way, arrivals, tools.clock(), sentences, files), tools.fhir());
     }
 
-    private LostOutcomeDesk.Tools toolsForLostOutcomes() {
-        return new LostOutcomeDesk.Tools(vertx, work, tools.log(), tools.ledger(), arrivals, tools.clock());
+    private LostOutcomeHandler.Tools toolsForLostOutcomes() {
+        return new LostOutcomeHandler.Tools(vertx, work, tools.log(), tools.ledger(), arrivals, tools.clock());
     }
 
-    private AttachmentDesk.Tools toolsForAttachments() {
+    private AttachmentHandler.Tools toolsForAttachments() {
         Optional<OutboundClient> client = outbound().map(way -> new OutboundClient(vertx, way, Scopes.ATTACHMENTS, 0));
-        return new AttachmentDesk.Tools(vertx, work, files, client, tools.clock());
+        return new AttachmentHandler.Tools(vertx, work, files, client, tools.clock());
     }
 
-    private MemberApi.Inside insideOfApi(MemberApi.Way way, Sentences sentences) {
+    private MemberApi.Dependencies insideOfApi(MemberApi.SubmissionPipeline way, FindingTexts sentences) {
         MemberApi.Elsewhere elsewhere = new MemberApi.Elsewhere(
                 new ReadsElsewhere(vertx, outbound(), Scopes.READS),
                 new EmergencyElsewhere(vertx, outbound(), Scopes.EMERGENCY));
-        return new MemberApi.Inside(
+        return new MemberApi.Dependencies(
                 self,
                 work,
                 way,
@@ -185,8 +189,8 @@ public final class Member {
     }
 
     /**
-     * Catches up with the ledger, then joins the log, then sends what was left unsent; succeeds when the view can be
-     * asked.
+     * Catches up with the ledger, then joins the log, then sends what was left unsent; succeeds when the read model can
+     * be asked.
      */
     public Future<Void> start() {
         return fhir.start(vertx)
@@ -209,7 +213,7 @@ public final class Member {
         Set<Topic> topics = Set.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.OUTCOMES);
         return view.start(new EpochWork())
                 .compose(v -> lostOutcomes.start())
-                .compose(v -> tools.log().consume(group, topics, new Desks()))
+                .compose(v -> tools.log().consume(group, topics, new Handlers()))
                 .map(joined -> {
                     consumer = joined;
                     logEnds.readBy(joined);
@@ -265,7 +269,7 @@ public final class Member {
         return tools.outbound().map(settings -> new Outbound(settings, contacts, tools.clock()));
     }
 
-    /** Whether the view has what an answer needs. */
+    /** Whether the read model has what an answer needs. */
     public CatchUp catchUp() {
         return catchUp;
     }
@@ -335,7 +339,7 @@ public final class Member {
     }
 
     /** Gives what the log brings to those whose business it is. */
-    private final class Desks implements LaneHandler {
+    private final class Handlers implements LaneHandler {
         @Override
         public Future<Void> handle(LanePoll poll) {
             return switch (poll.topic()) {

@@ -4,7 +4,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.member.fhir.FhirSettings;
 import health.countersign.member.review.RuleSettings;
-import health.countersign.member.store.StoreSettings;
+import health.countersign.member.store.engine.StoreSettings;
 import health.countersign.platform.ProgramSettings;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.http.HttpSettings;
@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  * @param organization which member of the consortium this is
  * @param consortium file of the signed consortium document with its lanes
  * @param keys directory with the organization's private keys
- * @param store where the organization keeps its view
+ * @param store where the organization keeps its read model
  * @param ledger the organization's ledger nodes
  * @param fhir how FHIR clients are served
  * @param rules thresholds and severities of the rules, see {@link RuleSettings#of}

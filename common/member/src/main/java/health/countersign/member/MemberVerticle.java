@@ -4,7 +4,7 @@ import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.fhir.FhirApi;
-import health.countersign.member.fhir.OutcomeForm;
+import health.countersign.member.fhir.response.OutcomeForm;
 import health.countersign.member.http.Certificates;
 import health.countersign.member.http.Gate;
 import health.countersign.member.identity.MemberIdentity;
@@ -58,7 +58,7 @@ public final class MemberVerticle extends VerticleBase {
         this.rules = rules;
     }
 
-    /** Whoever asks is told that this service is starting, until its view has what an answer needs. */
+    /** Whoever asks is told that this service is starting, until its read model has what an answer needs. */
     @Override
     public Future<?> start() {
         return vertx.executeBlocking(this::open)
@@ -68,7 +68,7 @@ public final class MemberVerticle extends VerticleBase {
                 .compose(v -> member.start());
     }
 
-    /** Who has a view can answer from it while no broker does. */
+    /** Who has a read model can answer from it while no broker does. */
     private Future<Void> topics(int lanes) {
         Future<Void> made = Topics.create(vertx, settings.kafka(), lanes);
         return vertx.executeBlocking(() -> database.read(session -> new Filling(session).isOver()))
@@ -81,7 +81,7 @@ public final class MemberVerticle extends VerticleBase {
         if (failure instanceof IllegalStateException) {
             return Future.failedFuture(failure);
         }
-        LOG.atWarn().log("Kafka does not respond; starting with what the view has");
+        LOG.atWarn().log("Kafka does not respond; starting with what the read model has");
         made.onFailure(v -> vertx.setTimer(AGAIN_MILLIS, timer -> topics(lanes)));
         return Future.succeededFuture();
     }
@@ -139,7 +139,7 @@ public final class MemberVerticle extends VerticleBase {
                         VIEW,
                         "The service is still reading what others wrote.",
                         () -> member.catchUp().state() == CatchUp.State.FILLING
-                                ? Future.failedFuture("the view is not complete yet")
+                                ? Future.failedFuture("the read model is not complete yet")
                                 : Future.succeededFuture());
         ledger = new BigchainDbLedger(vertx, settings.ledger().nodes());
         String first = self.consortium().lanes().get(0);

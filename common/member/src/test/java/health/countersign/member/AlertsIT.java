@@ -3,8 +3,8 @@ package health.countersign.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import health.countersign.member.store.Durability;
-import health.countersign.member.store.StoreSettings;
+import health.countersign.member.store.engine.Durability;
+import health.countersign.member.store.engine.StoreSettings;
 import health.countersign.processes.RealPart;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.client.HttpResponse;

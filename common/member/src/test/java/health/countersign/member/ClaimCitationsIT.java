@@ -4,7 +4,7 @@ import static health.countersign.member.Laptop.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
-import health.countersign.member.store.ResourceIndex;
+import health.countersign.member.store.entry.ResourceIndex;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -3,7 +3,7 @@ package health.countersign.member;
 import static health.countersign.member.Laptop.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.member.store.Reads;
+import health.countersign.member.store.reads.Reads;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;

@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.Village.House;
-import health.countersign.member.answer.Resources;
 import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.member.card.ParsedEntries;
 import health.countersign.member.cite.ClaimCitations;
 import health.countersign.member.fhir.FhirApi;
 import health.countersign.member.fhir.FhirSettings;
-import health.countersign.member.http.MemberApi.Way;
+import health.countersign.member.http.MemberApi.SubmissionPipeline;
 import health.countersign.member.http.Scopes;
-import health.countersign.member.identity.Arrivals;
-import health.countersign.member.identity.Work;
+import health.countersign.member.identity.ChangeWaiters;
+import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.submit.Author;
 import health.countersign.member.submit.Submitter;
-import health.countersign.member.view.Sentences;
+import health.countersign.member.view.FindingTexts;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.LocalIssuer;
@@ -100,19 +100,19 @@ class FhirPatienceTest {
             signed.set(true);
             return Village.NOW;
         };
-        Work work = new Work(vertx, HOSPITAL.value(), house.database());
-        Arrivals arrivals = new Arrivals(vertx, () -> Future.succeededFuture(away));
-        Author author = new Author(house.self(), new Resources(), signing);
+        StoreExecutor work = new StoreExecutor(vertx, HOSPITAL.value(), house.database());
+        ChangeWaiters arrivals = new ChangeWaiters(vertx, () -> Future.succeededFuture(away));
+        Author author = new Author(house.self(), new ParsedEntries(), signing);
         Submitter submitter = new Submitter(vertx, work, author, log, arrivals, () -> 0);
-        Way way = new Way(ClaimCitations.none(house.self(), work), submitter);
+        SubmissionPipeline way = new SubmissionPipeline(ClaimCitations.none(house.self(), work), submitter);
         return new FhirApi(
-                new FhirApi.Inside(
+                new FhirApi.Dependencies(
                         house.self(),
                         work,
                         way,
                         arrivals,
                         this::now,
-                        new Sentences(Map.of()),
+                        new FindingTexts(Map.of()),
                         new AttachmentFiles(vertx, work, Optional.empty(), this::now)),
                 Settings.of(FhirSettings.class, Map.of()));
     }

@@ -10,7 +10,7 @@ import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.Transaction;
-import health.countersign.member.answer.Resources;
+import health.countersign.member.card.ParsedEntries;
 import health.countersign.member.fhir.FhirSettings;
 import health.countersign.member.http.MemberApi;
 import health.countersign.member.http.Scopes;
@@ -21,10 +21,10 @@ import health.countersign.member.keys.ConsortiumFounding.Founded;
 import health.countersign.member.keys.Founder;
 import health.countersign.member.review.RuleBook;
 import health.countersign.member.review.RuleSettings;
-import health.countersign.member.review.SharedRules;
+import health.countersign.member.review.rule.SharedRules;
 import health.countersign.member.store.Database;
-import health.countersign.member.store.Outbox;
-import health.countersign.member.store.StoreSettings;
+import health.countersign.member.store.engine.StoreSettings;
+import health.countersign.member.store.proposal.Outbox;
 import health.countersign.member.submit.Author;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.Platform;
@@ -215,17 +215,17 @@ final class Laptop {
     }
 
     /** What a member has done that was killed just after it signed. */
-    Outbox.Parcel signWithoutSending(String organization, Submission submission) throws Exception {
+    Outbox.OutboxRecord signWithoutSending(String organization, Submission submission) throws Exception {
         OrganizationId id = new OrganizationId(organization);
         MemberIdentity self =
                 new MemberIdentity(id, founding.keys(id).ring(), founded.consortium(), Ed25519.preferred());
         try (Database database = Database.open(stores.apply(id))) {
-            Author author = new Author(self, new Resources(), WallClock.system());
+            Author author = new Author(self, new ParsedEntries(), WallClock.system());
             return database.write(session -> author.sign(session, submission)).get();
         }
     }
 
-    /** The file of an organization's view, where it keeps it in a file. */
+    /** The file of an organization's read model, where it keeps it in a file. */
     static Path file(Path directory, OrganizationId id) {
         return directory.resolve("views").resolve(id.value()).resolve("view").resolve("view.db");
     }

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Ledger and views are there, and Kafka was set up anew. */
+/** Ledger and read models are there, and Kafka was set up anew. */
 @Tag("campaign")
 class LostKafkaIT extends Ward {
     @Test

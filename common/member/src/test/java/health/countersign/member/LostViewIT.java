@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.sqlite.SQLiteDataSource;
 
-/** Kafka and one organization's view are gone; the ledger and the other organizations are there. */
+/** Kafka and one organization's read model are gone; the ledger and the other organizations are there. */
 @Tag("campaign")
 class LostViewIT extends Ward {
     private static final OrganizationId LOST = new OrganizationId("hospital-b");

@@ -10,7 +10,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Signature;
 import health.countersign.member.store.Database;
-import health.countersign.member.store.ReadAudit;
+import health.countersign.member.store.reads.ReadAudit;
 import health.countersign.platform.log.Topic;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

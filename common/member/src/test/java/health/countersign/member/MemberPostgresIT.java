@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.store.Outbox;
-import health.countersign.member.store.StoreSettings;
+import health.countersign.member.store.engine.StoreSettings;
+import health.countersign.member.store.proposal.Outbox;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The same with every view on PostgreSQL, and what happens when that is away. */
+/** The same with every read model on PostgreSQL, and what happens when that is away. */
 @Tag("campaign")
 class MemberPostgresIT extends MemberIT {
     private static final String COPY = """
@@ -154,7 +154,7 @@ class MemberPostgresIT extends MemberIT {
     void whatAReplicaSignedAndLeftIsSentByAnother() throws Exception {
         String card = open(UUID.randomUUID().toString());
 
-        Outbox.Parcel left = laptop.signWithoutSending(
+        Outbox.OutboxRecord left = laptop.signWithoutSending(
                 "hospital-a",
                 Village.change(new CardId(card), Village.entry("Observation", "left", "\"status\":\"final\"")));
 

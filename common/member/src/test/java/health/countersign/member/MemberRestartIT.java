@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.store.Outbox;
+import health.countersign.member.store.proposal.Outbox;
 import health.countersign.platform.log.Topic;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -104,7 +104,7 @@ class MemberRestartIT extends Ward {
         String card = open(patient);
         await().atMost(PATIENCE).until(() -> section("clinic", card, "identity").size() == 1);
         laptop.stop("clinic");
-        Outbox.Parcel unsent = laptop.signWithoutSending(
+        Outbox.OutboxRecord unsent = laptop.signWithoutSending(
                 "clinic",
                 Village.change(new CardId(card), Village.entry("Observation", "unsent", "\"status\":\"final\"")));
 

@@ -1,8 +1,8 @@
 package health.countersign.member;
 
-import health.countersign.member.store.PostgresSettings;
-import health.countersign.member.store.PostgresSettings.Login;
-import health.countersign.member.store.PostgresSettings.Timeouts;
+import health.countersign.member.store.engine.PostgresSettings;
+import health.countersign.member.store.engine.PostgresSettings.Login;
+import health.countersign.member.store.engine.PostgresSettings.Timeouts;
 import health.countersign.platform.settings.Secret;
 import health.countersign.platform.settings.Settings;
 import health.countersign.postgres.PostgresServer;
@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A PostgreSQL server for tests: one database, a role for services, one for their tables, a schema for each view. */
+/**
+ * A PostgreSQL server for tests: one database, a role for services, one for their tables, a schema for each read model.
+ */
 public final class PostgresViews implements AutoCloseable {
     public static final String DATABASE = "views";
 
@@ -51,7 +53,7 @@ public final class PostgresViews implements AutoCloseable {
         return server;
     }
 
-    /** A view that nobody has used. */
+    /** A read model that nobody has used. */
     public PostgresSettings fresh() {
         return fresh(Settings.of(Timeouts.class, Map.of()), READERS);
     }
@@ -68,7 +70,7 @@ public final class PostgresViews implements AutoCloseable {
                 timeouts);
     }
 
-    /** The same view, without a role that could make its tables. */
+    /** The same read model, without a role that could make its tables. */
     public static PostgresSettings withoutMigrator(PostgresSettings settings) {
         return new PostgresSettings(
                 settings.url(),

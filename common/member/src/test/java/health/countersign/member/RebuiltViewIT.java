@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** A view that is made anew when the log no longer has what was said of old proposals. */
+/** A read model that is made anew when the log no longer has what was said of old proposals. */
 class RebuiltViewIT extends Ward {
     private static final List<String> OTHERS = List.of("hospital-b", "clinic", "billing-office", "insurer");
 

@@ -344,7 +344,7 @@ class RecordPageIT extends Ward {
                 .put("resource", resource);
     }
 
-    /** A card as a view has it that was made anew. */
+    /** A card as a read model has it that was made anew. */
     private static JsonObject empty(String card, JsonObject flag) {
         JsonObject sections = new JsonObject();
         for (Section section : Section.values()) {

@@ -17,26 +17,26 @@ import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.answer.LostOutcomes;
-import health.countersign.member.answer.Resources;
 import health.countersign.member.answer.Reviewer;
+import health.countersign.member.card.ParsedEntries;
 import health.countersign.member.content.Content;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.Agreement;
 import health.countersign.member.keys.ConsortiumFounding;
 import health.countersign.member.keys.ConsortiumFounding.Founded;
 import health.countersign.member.keys.OrganizationKeys;
-import health.countersign.member.review.MemberReference;
 import health.countersign.member.review.RuleBook;
 import health.countersign.member.review.RuleSettings;
-import health.countersign.member.review.SectionTable;
-import health.countersign.member.review.SharedRules;
-import health.countersign.member.store.Amendments;
-import health.countersign.member.store.CommittedChange;
+import health.countersign.member.review.resource.MemberReference;
+import health.countersign.member.review.resource.SectionTable;
+import health.countersign.member.review.rule.SharedRules;
 import health.countersign.member.store.Database;
-import health.countersign.member.store.Durability;
-import health.countersign.member.store.Outbox.Parcel;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.StoreSettings;
+import health.countersign.member.store.engine.Durability;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.engine.StoreSettings;
+import health.countersign.member.store.ledger.Amendments;
+import health.countersign.member.store.ledger.CommittedChange;
+import health.countersign.member.store.proposal.Outbox.OutboxRecord;
 import health.countersign.member.submit.Author;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.view.Commit;
@@ -88,7 +88,7 @@ public final class Village implements AutoCloseable {
         }
 
         /** What a parcel holds. */
-        public static ProposalSubmitted signed(Parcel parcel) {
+        public static ProposalSubmitted signed(OutboxRecord parcel) {
             return (ProposalSubmitted)
                     EventCodec.decode(parcel.record().array()).get(0);
         }
@@ -111,14 +111,14 @@ public final class Village implements AutoCloseable {
     private final Map<String, House> houses = new HashMap<>();
     private long seq;
 
-    /** Each keeps its view in a file below this directory. */
+    /** Each keeps its read model in a file below this directory. */
     public Village(Path directory) throws Exception {
         this(
                 directory,
                 id -> StoreSettings.sqlite(directory.resolve(id.value()).resolve("view.db"), Durability.PROCESS));
     }
 
-    /** Each keeps its view where this says. */
+    /** Each keeps its read model where this says. */
     public Village(Path directory, Function<OrganizationId, StoreSettings> stores) throws Exception {
         this.directory = directory;
         this.stores = stores;
@@ -133,7 +133,7 @@ public final class Village implements AutoCloseable {
         RuleSettings settings = RuleSettings.defaults();
         RuleBook rules = RuleBook.of(SharedRules.all(settings), settings);
         MemberIdentity self = new MemberIdentity(id, founding.keys(id).ring(), founded.consortium(), ED25519);
-        Resources resources = new Resources();
+        ParsedEntries resources = new ParsedEntries();
         House house = new House(
                 self,
                 Database.open(stores.apply(id)),
@@ -143,7 +143,7 @@ public final class Village implements AutoCloseable {
         return house;
     }
 
-    /** A medical organization with its keys and an empty view, which is no member yet. */
+    /** A medical organization with its keys and an empty read model, which is no member yet. */
     public Organization newcomer(String name) throws Exception {
         OrganizationId id = new OrganizationId(name);
         Organization.Keys keys = founding.keys(id).generate(directory.resolve("offline-" + name));
@@ -206,7 +206,7 @@ public final class Village implements AutoCloseable {
         commit(submitted, houses.keySet());
     }
 
-    /** These see the change committed; the others' view of the ledger is behind. */
+    /** These see the change committed; the others' read model of the ledger is behind. */
     public void commit(ProposalSubmitted submitted, Set<String> by) {
         commit(submitted, by, List.of());
     }

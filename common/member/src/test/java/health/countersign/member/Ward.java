@@ -12,8 +12,8 @@ import health.countersign.member.charter.AmendmentFile;
 import health.countersign.member.charter.Drafting;
 import health.countersign.member.charter.History;
 import health.countersign.member.charter.OfflineKeys;
-import health.countersign.member.store.Durability;
-import health.countersign.member.store.StoreSettings;
+import health.countersign.member.store.engine.Durability;
+import health.countersign.member.store.engine.StoreSettings;
 import health.countersign.platform.log.EventReader;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
@@ -51,7 +51,7 @@ abstract class Ward {
         laptop.start();
     }
 
-    /** Where each organization keeps its view. */
+    /** Where each organization keeps its read model. */
     Function<OrganizationId, StoreSettings> stores() {
         return id -> StoreSettings.sqlite(Laptop.file(directory, id), Durability.PROCESS);
     }

@@ -112,7 +112,7 @@ final class Rules {
             Set.of("member", "gateway.journal"),
             "java.sql..",
             "com.zaxxer.hikari..",
-            "only what rebuilds a view, or encrypts a journal, may touch its tables");
+            "only what rebuilds a read model, or encrypts a journal, may touch its tables");
 
     static final ArchRule HAPI_STAYS = only(
             Set.of("hapi"),

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.demo.Visit;
+import health.countersign.client.Change;
 import health.countersign.domain.OrganizationId;
+import health.countersign.processes.LongCampaign;
 import health.countersign.processes.RealPart;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +16,6 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kafka, BigchainDB, PostgreSQL and every program of ours as containers on one network. What became of a change is
  * always heard on the websocket of the notification container.
  */
-@Tag("campaign")
+@LongCampaign
 class ContainersIT {
     private static final OrganizationId AUTHOR = new OrganizationId("hospital-a");
     private static final long PATIENCE_SECONDS = 300;
@@ -86,8 +86,8 @@ class ContainersIT {
     }
 
     private static Accepted open(ConsortiumClients clients) throws Exception {
-        ChangeBody opening =
-                ChangeBody.of("new").entry(FhirSamples.patient(UUID.randomUUID().toString()));
+        Change opening =
+                Change.of("new").entry(FhirSamples.patient(UUID.randomUUID().toString()));
         return clients.members()
                 .open(AUTHOR, opening, UUID.randomUUID().toString())
                 .map(Accepted::of)

@@ -9,14 +9,14 @@ enum Defect {
             "validator.lane.BatchInFlightTest#enoughSealsAssembleOnceAndNothingIsDraftedBeforeTheLedgerSpoke"),
     ACCEPT_A_KEY_TWICE(
             "an Idempotency-Key is not remembered: the same request is taken again",
-            "member.store.Once#keep(Key, Made, Predicate, long)",
+            "member.store.proposal.Once#keep(Key, Made, Predicate, long)",
             Spoilt.DoesNothing.class,
-            "member.store.SqliteStoreTest#anAnswerUnderAKeyIsKeptOnceAndForgottenWithTime"),
+            "member.store.engine.SqliteStoreTest#anAnswerUnderAKeyIsKeptOnceAndForgottenWithTime"),
     DROP_DEDUPE(
             "nobody looks whether an organization has answered a change before",
             "validator.lane.OpenChange#answerOf(OrganizationId)",
             Spoilt.FindsNothing.class,
-            "validator.lane.LaneBookTest#forgedAnswersAndSecondThoughtsCountForNothing"),
+            "validator.lane.LaneStateMachineTest#forgedAnswersAndSecondThoughtsCountForNothing"),
     BELIEVE_202(
             "what a node took with 202 counts as committed",
             "validator.writer.Sending#send()",
@@ -29,12 +29,12 @@ enum Defect {
             "domain.BatchCheckTest#aStaleBaseIsNamedAndTakesAlongWhatNeedsIt"),
     APPLY_OUT_OF_ORDER(
             "a lane goes on from whatever head it has, not only from the one by which the transaction was judged",
-            "member.store.Lanes#advance(int, Head, Head)",
+            "member.store.ledger.Lanes#advance(int, Head, Head)",
             Spoilt.GoesOnFromAnywhere.class,
-            "member.store.SqliteStoreTest#aLaneGoesOnFromItsHeadOnly"),
+            "member.store.engine.SqliteStoreTest#aLaneGoesOnFromItsHeadOnly"),
     FORGET_A_CURSOR(
             "what a subscriber was told is not noted in its cursor",
-            "notification.Marks#pass(Delivery)",
+            "notification.cursor.Marks#pass(Delivery)",
             Spoilt.DoesNothing.class,
             "notification.ResumeTest#atEveryCutNothingIsLostAndNothingRepeatedWhicheverProcessGoesOn"),
     LEAK_A_CONTENT_KEY(
@@ -51,7 +51,7 @@ enum Defect {
             "an approval still counts an hour after the deadline",
             "domain.Header#deadline()",
             Spoilt.IsAnHourLate.class,
-            "validator.lane.LaneBookTest#anAnswerAfterTheDeadlineDoesNotCountAndATickNoticesTheEnd"),
+            "validator.lane.LaneStateMachineTest#anAnswerAfterTheDeadlineDoesNotCountAndATickNoticesTheEnd"),
     TREAT_A_TIMEOUT_AS_REFUSED(
             "a node that gives no answer has refused the transaction for good",
             "validator.writer.Sending#unknown(Throwable)",
@@ -66,7 +66,7 @@ enum Defect {
             "what requires a rejected change goes on without it",
             "validator.lane.Waiting#needing(ChangeId)",
             Spoilt.ListsNothing.class,
-            "validator.lane.LaneBookTest#theParkedChangeGoesOnWhenTheWinnerFails"),
+            "validator.lane.LaneStateMachineTest#theParkedChangeGoesOnWhenTheWinnerFails"),
     TAKE_AN_APPROVAL_AS_A_SEAL(
             "a signature by an organization's approval key passes for its seal",
             "ledger.LaneTransactions#assemble(Draft, Branch, Map, SignatureVerifier)",
@@ -74,7 +74,7 @@ enum Defect {
             "ledger.LaneTransactionsTest#anInvalidSealIsDroppedAndItsGiverNamed"),
     JUDGE_THE_COMMITTED_STATE_ONLY(
             "a reviewer does not see what earlier proposals in the log would make of a card",
-            "member.store.Touches#pending(CardId, TouchKey, ChangeId)",
+            "member.store.proposal.Touches#pending(CardId, TouchKey, ChangeId)",
             Spoilt.DoesNothing.class,
             "member.answer.ReviewerTest#changesAreChainedWithoutWaitingForTheLedger"),
     REVIEW_AFTER_THE_DEADLINE(
@@ -94,12 +94,12 @@ enum Defect {
             "validator.lane.BatchInFlightTest#aSealThatTheLedgerRefusedIsNotTakenAgain"),
     ANSWER_BEFORE_THE_JOURNAL(
             "a service says what its journal does not have: after a crash it does not know of it",
-            "member.store.WriteJournal#append(long, List)",
+            "member.store.engine.WriteJournal#append(long, List)",
             Spoilt.DoesNothing.class,
             "member.store.KilledStoreTest#everythingThatAnybodyWasToldOfIsThereOnce"),
     REPEAT_WHAT_IS_COMMITTED(
-            "a journal is repeated although the view has what is in it",
-            "member.store.WriteJournal#follows(ByteBuffer, long)",
+            "a journal is repeated although the read model has what is in it",
+            "member.store.engine.WriteJournal#follows(ByteBuffer, long)",
             Spoilt.SaysYes.class,
             "member.store.KilledStoreTest#everythingThatAnybodyWasToldOfIsThereOnce"),
     GIVE_KEYS_TO_STRANGERS(

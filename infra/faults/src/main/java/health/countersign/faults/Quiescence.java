@@ -1,7 +1,7 @@
 package health.countersign.faults;
 
-import health.countersign.app.client.Api;
-import health.countersign.app.client.Reply;
+import health.countersign.client.Response;
+import health.countersign.client.RestClient;
 import health.countersign.faults.load.Replicas;
 import health.countersign.faults.load.Submission;
 import health.countersign.faults.load.Subscriber;
@@ -95,7 +95,7 @@ final class Quiescence {
     }
 
     /** Card after card: while the first is waited for, the others come to rest, too. */
-    private Future<Boolean> rest(Api copy, Deque<Card> cards) {
+    private Future<Boolean> rest(RestClient copy, Deque<Card> cards) {
         if (cards.isEmpty()) {
             return Future.succeededFuture(true);
         }
@@ -111,7 +111,7 @@ final class Quiescence {
     }
 
     /** A history tells of all changes at once; those of a card that has none are asked for one by one. */
-    private static Future<Boolean> isAtRest(Api copy, Card card) {
+    private static Future<Boolean> isAtRest(RestClient copy, Card card) {
         return copy.get("/v1/cards/%s/history".formatted(card.id()))
                 .map(Quiescence::told)
                 .compose(told -> {
@@ -124,7 +124,7 @@ final class Quiescence {
     }
 
     /** Whether each change that a history names has ended. */
-    private static Map<String, Boolean> told(Reply history) {
+    private static Map<String, Boolean> told(Response history) {
         JsonObject card = history.json();
         return Stream.of("changes", "proposals")
                 .flatMap(part -> card.getJsonArray(part, new JsonArray()).stream())
@@ -136,7 +136,7 @@ final class Quiescence {
         return card.changes().stream().filter(change -> !told.contains(change)).collect(Collectors.toSet());
     }
 
-    private static Future<Boolean> haveEnded(Api copy, Set<String> changes) {
+    private static Future<Boolean> haveEnded(RestClient copy, Set<String> changes) {
         return Future.all(changes.stream()
                         .map(change -> copy.get("/v1/proposals/" + change).map(answer -> hasEnded(answer.json())))
                         .toList())

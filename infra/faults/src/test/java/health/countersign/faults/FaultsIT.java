@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,11 +21,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
- * The first seeds of the campaign, with fewer changes: as many as {@code FAULT_RUNS} says, one if nobody says anything,
- * and on a cluster as many as {@code CLUSTER_FAULT_RUNS} says.
+ * The first seed of the campaign, with fewer changes; in the long campaigns two, and one on a cluster.
  */
 @Tag("campaign")
 class FaultsIT {
@@ -45,7 +42,7 @@ class FaultsIT {
 
     @Test
     void whateverFailsNothingIsLostOrToldTwiceOrWrongly() throws Exception {
-        int runs = runs("FAULT_RUNS").orElse(1);
+        int runs = "all".equals(System.getenv("CAMPAIGNS")) ? 2 : 1;
 
         campaign("--runs", String.valueOf(runs));
 
@@ -68,16 +65,11 @@ class FaultsIT {
     }
 
     @Test
-    @EnabledIfEnvironmentVariable(
-            named = "CLUSTER_FAULT_RUNS",
-            matches = "[1-9][0-9]*",
-            disabledReason = "faults on a real cluster take some minutes each: set CLUSTER_FAULT_RUNS=1")
+    @LongCampaign
     void noneOfThatWhereBrokersAndLedgerNodesAreRealEither() throws Exception {
-        int runs = runs("CLUSTER_FAULT_RUNS").orElseThrow();
+        campaign("--cluster", "--runs", "1");
 
-        campaign("--cluster", "--runs", String.valueOf(runs));
-
-        assertThat(judged()).hasSize(runs);
+        assertThat(judged()).hasSize(1);
         // What it judged by Verify.java while the cluster was there is judged once more, by ours, without a cluster.
         deleteCluster();
         Path pack = directory.resolve("evidence-1").resolve("pack.zip");
@@ -94,10 +86,6 @@ class FaultsIT {
                 Files.delete(each);
             }
         }
-    }
-
-    private static Optional<Integer> runs(String variable) {
-        return Optional.ofNullable(System.getenv(variable)).map(Integer::parseInt);
     }
 
     private Set<Long> judged() throws IOException {

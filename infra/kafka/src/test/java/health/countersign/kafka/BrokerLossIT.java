@@ -17,6 +17,7 @@ import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
+import health.countersign.processes.LongCampaign;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import java.time.Instant;
@@ -33,7 +34,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * no service of another test hears them.
  */
 @ExtendWith(ThreeBrokers.class)
-@Tag("campaign")
+@LongCampaign
 class BrokerLossIT {
     private static final int MORE_APPENDED = 50;
     private static final int MORE_TRANSACTED = 10;

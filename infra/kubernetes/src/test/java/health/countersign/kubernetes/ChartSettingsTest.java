@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.app.command.OperatorSettings;
+import health.countersign.app.command.topics.OperatorSettings;
 import health.countersign.gateway.GatewaySettings;
 import health.countersign.member.MemberSettings;
 import health.countersign.member.keys.KeyDirectory;

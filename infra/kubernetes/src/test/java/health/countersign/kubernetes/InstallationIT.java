@@ -8,16 +8,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.Api;
-import health.countersign.app.client.ChangeBody;
-import health.countersign.app.client.ChangeStream;
 import health.countersign.app.client.Members;
 import health.countersign.app.client.Outcomes;
-import health.countersign.app.client.Reply;
 import health.countersign.app.client.Retrying;
 import health.countersign.app.client.Tokens;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.Scopes;
+import health.countersign.client.Change;
+import health.countersign.client.EventStream;
+import health.countersign.client.Response;
+import health.countersign.client.RestClient;
+import health.countersign.client.Subscription;
 import health.countersign.domain.OrganizationId;
 import health.countersign.processes.LongCampaign;
 import health.countersign.processes.RealPart;
@@ -55,7 +56,7 @@ class InstallationIT {
     private Gate gate;
     private Tokens tokens;
     private Members members;
-    private ChangeStream stream;
+    private EventStream stream;
 
     @BeforeAll
     void install(@TempDir Path directory) throws Exception {
@@ -72,8 +73,11 @@ class InstallationIT {
                         OFFICE, gate.to(api(OFFICE)),
                         INSURER, gate.to(api(INSURER))),
                 tokens);
-        stream = done(ChangeStream.follow(
-                vertx, gate.to(STREAM), () -> tokens.of(INSURER), new JsonObject(), ChangeStream.NOW, outcomes));
+        stream = done(EventStream.follow(
+                vertx,
+                new Subscription(List.of(gate.to(STREAM)), new JsonObject(), Subscription.NOW),
+                () -> Future.succeededFuture(tokens.of(INSURER)),
+                outcomes));
     }
 
     @AfterAll
@@ -182,7 +186,8 @@ class InstallationIT {
     /** They sign, and the notification service sees both lanes enter this version. */
     private void agree(Path draft, String fingerprint, List<OrganizationId> signing, long version) {
         signing.forEach(organization -> operator(organization).agree(draft, fingerprint));
-        Api notification = Api.of(vertx, gate.to(STREAM), () -> tokens.of(INSURER));
+        RestClient notification =
+                RestClient.of(vertx, gate.to(STREAM), () -> Future.succeededFuture(tokens.of(INSURER)));
         Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             JsonObject consortium = done(notification.get("/v1/consortium")).json();
             assertThat(consortium.getLong("version")).isEqualTo(version);
@@ -221,11 +226,11 @@ class InstallationIT {
     }
 
     private Accepted submit(OrganizationId author, String card, byte[] resource) throws Exception {
-        ChangeBody change = ChangeBody.of("visit").entry(resource);
+        Change change = Change.of("visit").entry(resource);
         String key = UUID.randomUUID().toString();
-        Reply reply = done(new Retrying(vertx, PATIENCE.toNanos())
+        Response reply = done(new Retrying(vertx, PATIENCE.toNanos())
                 .sendUntilThere(() -> members.submit(author, card, change, key)));
-        assertThat(reply.isDone()).as(reply.problem()).isTrue();
+        assertThat(reply.isSuccess()).as(reply.problem().toString()).isTrue();
         return Accepted.of(reply);
     }
 
@@ -311,7 +316,7 @@ class InstallationIT {
     /** Everybody has it, who may read whose card it is. */
     private void assertHaveCard(Accepted change) throws Exception {
         for (OrganizationId reader : List.of(HOSPITAL, OFFICE, INSURER)) {
-            Reply card = done(
+            Response card = done(
                     new Retrying(vertx, PATIENCE.toNanos()).sendUntilThere(() -> members.card(reader, change.card())));
             assertThat(card.status()).as(reader + ": " + card.problem()).isEqualTo(200);
         }

@@ -2,10 +2,10 @@ package health.countersign.kubernetes;
 
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.client.Members;
-import health.countersign.app.client.Reply;
 import health.countersign.app.client.Retrying;
+import health.countersign.client.Change;
+import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -56,7 +56,7 @@ final class Traffic {
 
     /** The same for the patient with this id. */
     Future<Accepted> open(String id) {
-        ChangeBody patient = ChangeBody.of("first visit").entry(FhirSamples.patient(id));
+        Change patient = Change.of("first visit").entry(FhirSamples.patient(id));
         String key = UUID.randomUUID().toString();
         return new Retrying(vertx, PATIENCE_NANOS)
                 .send(() -> members.open(author, patient, key))
@@ -70,7 +70,9 @@ final class Traffic {
         });
     }
 
-    private static Future<Accepted> taken(Reply reply) {
-        return reply.isDone() ? Future.succeededFuture(Accepted.of(reply)) : Future.failedFuture(reply.problem());
+    private static Future<Accepted> taken(Response reply) {
+        return reply.isSuccess()
+                ? Future.succeededFuture(Accepted.of(reply))
+                : Future.failedFuture(reply.problem().toString());
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.ConsortiumClients;
-import health.countersign.app.client.Reply;
+import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -63,7 +63,7 @@ record Cards(Shell shell, List<String> ids) {
         return ids.stream().map(id -> get(path.formatted(id)).body().toString()).collect(Collectors.joining());
     }
 
-    private Reply get(String path) {
+    private Response get(String path) {
         ConsortiumClients clients = shell.clients();
         return clients.retrying()
                 .sendUntilThere(() -> clients.members().of(READER).get(path))

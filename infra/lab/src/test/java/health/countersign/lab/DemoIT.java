@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.ConsortiumClients;
-import health.countersign.app.client.Reply;
 import health.countersign.app.console.Exit;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalTokens;
@@ -18,6 +17,7 @@ import health.countersign.app.leak.ReadRights;
 import health.countersign.app.leak.Scan;
 import health.countersign.app.leak.SharedBytes;
 import health.countersign.app.verify.LedgerAudit;
+import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.keys.Agreement;
@@ -83,7 +83,7 @@ class DemoIT {
         try (Laptop laptop = start(files);
                 Visit visit = new Visit(files)) {
             assertThat(laptop.addresses().services()).containsKey(HOSPITAL);
-            // A view made anew has the ledger at once; contents come with the log, and until then it says so.
+            // A read model made anew has the ledger at once; contents come with the log, and until then it says so.
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(cards(visit.clients())).isEqualTo(before));
             assertThat(foundByBrowser(visit.clients())).isNotEmpty().isEqualTo(foundByAuditor(visit.clients()));
@@ -141,8 +141,8 @@ class DemoIT {
     }
 
     private static JsonObject get(ConsortiumClients clients, String path) {
-        Reply reply = clients.members().of(HOSPITAL).get(path).await();
-        assertThat(reply.isDone()).as(reply.problem()).isTrue();
+        Response reply = clients.members().of(HOSPITAL).get(path).await();
+        assertThat(reply.isSuccess()).as(reply.problem().toString()).isTrue();
         return new JsonObject(reply.body().toString().replaceAll("\"at\":\\d+,", ""));
     }
 

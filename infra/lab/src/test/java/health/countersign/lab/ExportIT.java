@@ -6,7 +6,6 @@ import health.countersign.app.CountersignMain;
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.client.Outcomes.Outcome;
 import health.countersign.app.console.Exit;
 import health.countersign.app.console.LogFile;
@@ -17,6 +16,7 @@ import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.app.laptop.LaptopSettings;
 import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.app.proof.IndependentVerifier.Answer;
+import health.countersign.client.Change;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.keys.Agreement;
 import java.io.PrintWriter;
@@ -94,14 +94,14 @@ class ExportIT {
     /** A card with an opening, which all read, and an observation, which only medical organizations read. */
     private static String card(ConsortiumClients clients) {
         String patient = UUID.randomUUID().toString();
-        ChangeBody opening = ChangeBody.of("first visit").entry(FhirSamples.patient(patient));
+        Change opening = Change.of("first visit").entry(FhirSamples.patient(patient));
         Accepted opened = Accepted.of(clients.retrying()
                 .send(() -> clients.members()
                         .open(HOSPITAL, opening, UUID.randomUUID().toString()))
                 .await());
         assertThat(clients.outcomes().of(opened.change()).await()).matches(Outcome::isCommitted);
         byte[] observation = FhirSamples.observation(UUID.randomUUID().toString(), patient, 37.5);
-        ChangeBody finding = ChangeBody.of("temperature").entry(observation);
+        Change finding = Change.of("temperature").entry(observation);
         Accepted found = Accepted.of(clients.retrying()
                 .sendUntilThere(() -> clients.members()
                         .submit(

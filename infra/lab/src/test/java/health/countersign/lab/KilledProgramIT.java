@@ -6,17 +6,20 @@ import static org.awaitility.Awaitility.await;
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
-import health.countersign.app.client.ChangeStream;
-import health.countersign.app.client.StreamEvent;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.Scopes;
 import health.countersign.app.demo.Visit;
 import health.countersign.app.verify.LedgerAudit;
 import health.countersign.app.verify.LedgerReport;
+import health.countersign.client.Change;
+import health.countersign.client.ChangeEvent;
+import health.countersign.client.EventStream;
+import health.countersign.client.ProblemException;
+import health.countersign.client.Subscription;
 import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
+import health.countersign.processes.LongCampaign;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -29,12 +32,11 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SIGKILL of everything at once, in the middle of the flow. */
-@Tag("campaign")
+@LongCampaign
 class KilledProgramIT {
     private static final OrganizationId AUTHOR = new OrganizationId("hospital-a");
     private static final Duration PATIENCE = Duration.ofMinutes(4);
@@ -60,9 +62,9 @@ class KilledProgramIT {
         try (LaptopChild program = LaptopChild.start(files, output);
                 Visit visit = new Visit(files)) {
             requireAmended(visit);
-            ChangeStream stream = follow(files, visit, "start", before);
+            EventStream stream = follow(files, visit, "start", before);
             killedCard = openAndCommit(visit.clients());
-            // The stream may tell of a commit before this organization's view has it.
+            // The stream may tell of a commit before this organization's read model has it.
             cardBefore = await().atMost(PATIENCE)
                     .until(() -> card(visit.clients(), killedCard), card -> !card.contains("\"unconfirmed\":[{"));
             IntStream.range(0, CARDS).forEach(card -> load(visit.clients()));
@@ -75,7 +77,7 @@ class KilledProgramIT {
         Told after = new Told();
         try (LaptopChild program = LaptopChild.start(files, output);
                 Visit visit = new Visit(files)) {
-            ChangeStream stream = follow(files, visit, before.cursor(), after);
+            EventStream stream = follow(files, visit, before.cursor(), after);
             assertThat(program.isAlive()).isTrue();
             await().atMost(PATIENCE).until(() -> allCommitted(visit.clients(), taken));
             await().atMost(PATIENCE).until(() -> after.and(before).containsAll(taken.keySet()));
@@ -91,14 +93,12 @@ class KilledProgramIT {
         }
     }
 
-    private static ChangeStream follow(ConsortiumFiles files, Visit visit, String from, Told told) {
+    private static EventStream follow(ConsortiumFiles files, Visit visit, String from, Told told) {
         LocalTokens issuer = LocalTokens.of(files);
-        return ChangeStream.follow(
+        return EventStream.follow(
                         visit.clients().vertx(),
-                        visit.clients().addresses().notification(),
-                        () -> issuer.token(AUTHOR, "test", Scopes.ALL),
-                        new JsonObject(),
-                        from,
+                        new Subscription(List.of(visit.clients().addresses().notification()), new JsonObject(), from),
+                        () -> Future.succeededFuture(issuer.token(AUTHOR, "test", Scopes.ALL)),
                         told)
                 .await();
     }
@@ -111,7 +111,7 @@ class KilledProgramIT {
 
     private Future<Accepted> open(ConsortiumClients clients) {
         String patient = UUID.randomUUID().toString();
-        ChangeBody opening = ChangeBody.of("new").entry(FhirSamples.patient(patient));
+        Change opening = Change.of("new").entry(FhirSamples.patient(patient));
         return clients.members()
                 .open(AUTHOR, opening, UUID.randomUUID().toString())
                 .map(Accepted::of)
@@ -122,8 +122,8 @@ class KilledProgramIT {
         byte[] finding = FhirSamples.observation(UUID.randomUUID().toString(), patients.get(card), 70);
         String key = UUID.randomUUID().toString();
         return clients.retrying()
-                .send(() -> clients.members()
-                        .submit(AUTHOR, card, ChangeBody.of("load").entry(finding), key))
+                .send(() ->
+                        clients.members().submit(AUTHOR, card, Change.of("load").entry(finding), key))
                 .map(Accepted::of);
     }
 
@@ -172,11 +172,11 @@ class KilledProgramIT {
     }
 
     /** What the stream told. */
-    private static final class Told implements ChangeStream.Listener {
-        private final List<StreamEvent> events = new CopyOnWriteArrayList<>();
+    private static final class Told implements EventStream.Listener {
+        private final List<ChangeEvent> events = new CopyOnWriteArrayList<>();
 
         @Override
-        public void event(StreamEvent event) {
+        public void event(ChangeEvent event) {
             events.add(event);
         }
 
@@ -186,8 +186,8 @@ class KilledProgramIT {
         }
 
         @Override
-        public void broken(String why, boolean forGood) {
-            assertThat(forGood).as(why).isFalse();
+        public void ended(ProblemException refused) {
+            throw refused;
         }
 
         String cursor() {
@@ -197,7 +197,7 @@ class KilledProgramIT {
         List<String> committed() {
             return events.stream()
                     .filter(event -> event.step().equals("committed"))
-                    .map(StreamEvent::change)
+                    .map(ChangeEvent::change)
                     .toList();
         }
 

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.console.Exit;
 import health.countersign.app.console.LogFile;
 import health.countersign.app.consortium.ConsortiumFiles;
@@ -16,6 +15,7 @@ import health.countersign.app.laptop.Laptop;
 import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.app.laptop.LaptopSettings;
 import health.countersign.app.proof.IndependentVerifier;
+import health.countersign.client.Change;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.keys.Agreement;
 import health.countersign.processes.LongCampaign;
@@ -57,13 +57,11 @@ class ManyOrganizationsIT {
             FirstAmendment.make(files);
 
             await().atMost(PATIENCE)
-                    .untilAsserted(
-                            () -> assertThat(laptop.addresses().services().keySet())
-                                    .filteredOn(member -> !clients.members()
-                                            .card(member, card)
-                                            .await()
-                                            .isNotFound())
-                                    .containsExactlyElementsOf(PARTIES));
+                    .untilAsserted(() -> assertThat(
+                                    laptop.addresses().services().keySet())
+                            .filteredOn(member ->
+                                    clients.members().card(member, card).await().status() != 404)
+                            .containsExactlyElementsOf(PARTIES));
             assertThat(run(files, "verify")).isEqualTo(Exit.OK);
             assertThat(run(files, "export", "--as", AUTHOR.value(), "--card", card, "--out", pack.toString()))
                     .isEqualTo(Exit.OK);
@@ -72,7 +70,7 @@ class ManyOrganizationsIT {
     }
 
     private static String committedCard(ConsortiumClients clients) throws Exception {
-        ChangeBody opening = ChangeBody.of("first visit")
+        Change opening = Change.of("first visit")
                 .entry(FhirSamples.patient(UUID.randomUUID().toString()));
         String key = UUID.randomUUID().toString();
         Accepted opened = Accepted.of(clients.retrying()

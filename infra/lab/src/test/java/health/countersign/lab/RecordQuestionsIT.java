@@ -8,13 +8,13 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import health.countersign.app.CountersignMain;
-import health.countersign.app.client.Api;
 import health.countersign.app.console.Exit;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.demo.Visit;
 import health.countersign.app.laptop.Laptop;
 import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.app.laptop.LaptopSettings;
+import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.keys.Agreement;
 import health.countersign.platform.http.Chromium;
@@ -171,7 +171,7 @@ class RecordQuestionsIT {
     private void lookAtVictim(OrganizationId organization) throws Exception {
         String victim = null;
         try (Visit visit = new Visit(laptop.files())) {
-            Api hospital = visit.clients().members().of(HOSPITAL);
+            RestClient hospital = visit.clients().members().of(HOSPITAL);
             for (Object card : body(hospital, "/v1/cards?limit=999").getJsonArray("cards")) {
                 String record = body(hospital, "/v1/cards/" + card).encode();
                 victim = record.contains("PaymentNotice") && !record.contains(PATIENT) ? (String) card : victim;
@@ -184,7 +184,7 @@ class RecordQuestionsIT {
         assertThat(page.locator(".person")).isVisible();
     }
 
-    private static JsonObject body(Api hospital, String path) {
+    private static JsonObject body(RestClient hospital, String path) {
         return new JsonObject(hospital.get(path).await().body());
     }
 

@@ -7,9 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import health.countersign.app.CountersignMain;
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.client.Outcomes.Outcome;
-import health.countersign.app.client.Reply;
 import health.countersign.app.console.Exit;
 import health.countersign.app.console.LogFile;
 import health.countersign.app.consortium.ConsortiumFiles;
@@ -18,6 +16,8 @@ import health.countersign.app.laptop.Laptop;
 import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.app.laptop.LaptopSettings;
 import health.countersign.app.proof.IndependentVerifier;
+import health.countersign.client.Change;
+import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.keys.Agreement;
 import io.vertx.core.json.JsonObject;
@@ -181,10 +181,10 @@ class ReleasedDataIT {
 
     /** The blood pressure of the card as this organization has it. */
     private static JsonObject observation(ConsortiumClients clients, OrganizationId organization) {
-        Reply card = clients.retrying()
+        Response card = clients.retrying()
                 .sendUntilThere(() -> clients.members().card(organization, CARD))
                 .await();
-        assertThat(card.isDone()).as(card.problem()).isTrue();
+        assertThat(card.isSuccess()).as(card.problem().toString()).isTrue();
         return card.json().getJsonObject("sections").getJsonObject("medical").getJsonArray("entries").stream()
                 .map(JsonObject.class::cast)
                 .filter(entry -> entry.getString("id").equals("bp-1"))
@@ -202,11 +202,11 @@ class ReleasedDataIT {
 
     /** The systolic blood pressures that FHIR clients find, also by a parameter that those versions did not have. */
     private static List<Double> found(ConsortiumClients clients, OrganizationId organization) {
-        Reply found = clients.retrying()
+        Response found = clients.retrying()
                 .send(() ->
                         clients.members().of(organization).get("/fhir/Observation?code=8480-6&value-quantity=gt100"))
                 .await();
-        assertThat(found.isDone()).as(found.problem()).isTrue();
+        assertThat(found.isSuccess()).as(found.problem().toString()).isTrue();
         return found.json().getJsonArray("entry").stream()
                 .map(entry -> ((JsonObject) entry).getJsonObject("resource"))
                 .filter(resource -> resource.containsKey("valueQuantity"))
@@ -232,14 +232,14 @@ class ReleasedDataIT {
     private static String correct(ConsortiumClients clients, JsonObject entry, double value) {
         JsonObject resource = entry.getJsonObject("resource").copy();
         resource.getJsonObject("valueQuantity").put("value", value);
-        ChangeBody change = ChangeBody.of("read again")
+        Change change = Change.of("read again")
                 .entry(resource.toBuffer().getBytes())
                 .with("bases", new JsonObject().put("Observation/bp-1", entry.getString("version")));
         String key = UUID.randomUUID().toString();
-        Reply reply = clients.retrying()
+        Response reply = clients.retrying()
                 .send(() -> clients.members().submit(HOSPITAL, CARD, change, key))
                 .await();
-        assertThat(reply.isDone()).as(reply.problem()).isTrue();
+        assertThat(reply.isSuccess()).as(reply.problem().toString()).isTrue();
         return Accepted.of(reply).change();
     }
 

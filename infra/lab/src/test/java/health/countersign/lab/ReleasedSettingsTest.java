@@ -2,7 +2,7 @@ package health.countersign.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.command.OperatorSettings;
+import health.countersign.app.command.topics.OperatorSettings;
 import health.countersign.gateway.GatewaySettings;
 import health.countersign.lab.run.BrokerProgramSettings;
 import health.countersign.lab.run.LedgerProgramSettings;

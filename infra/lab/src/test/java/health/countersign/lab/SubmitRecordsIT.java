@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
-import health.countersign.app.client.Reply;
 import health.countersign.app.console.Exit;
+import health.countersign.client.Change;
+import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.Shell.Said;
 import java.io.IOException;
@@ -63,9 +63,9 @@ class SubmitRecordsIT {
     void aChangeOverHttpEndsAsExpected(Story story) throws IOException {
         String card = "";
         for (Story.Line sent : story.without(ABOUT_CARDS)) {
-            ChangeBody change =
-                    ChangeBody.of("").entry(Story.resource(sent.next().rest()).getBytes(StandardCharsets.UTF_8));
-            Reply reply = send(new OrganizationId(sent.word()), card, change);
+            Change change =
+                    Change.of("").entry(Story.resource(sent.next().rest()).getBytes(StandardCharsets.UTF_8));
+            Response reply = send(new OrganizationId(sent.word()), card, change);
 
             assertThat(outcome(reply)).as(sent.rest()).isEqualTo(sent.next().word());
             card = card.isEmpty() ? Accepted.of(reply).card() : card;
@@ -73,7 +73,7 @@ class SubmitRecordsIT {
         new Cards(shell, List.of(card)).assertHold(story);
     }
 
-    private static Reply send(OrganizationId author, String card, ChangeBody change) {
+    private static Response send(OrganizationId author, String card, Change change) {
         ConsortiumClients clients = shell.clients();
         String key = UUID.randomUUID().toString();
         return card.isEmpty()
@@ -84,17 +84,17 @@ class SubmitRecordsIT {
     }
 
     /** How a change ends: committed, or why the service or the others refuse it. */
-    private static String outcome(Reply reply) {
-        if (!reply.isDone()) {
-            return reply.code();
+    private static String outcome(Response reply) {
+        if (!reply.isSuccess()) {
+            return reply.problem().code();
         }
         String proposal = "/v1/proposals/" + Accepted.of(reply).change();
-        Reply told = await().atMost(PATIENCE)
+        Response told = await().atMost(PATIENCE)
                 .until(
                         () -> shell.clients()
                                 .members()
                                 .of(Cards.READER)
-                                .get(proposal, 5)
+                                .get(proposal, Duration.ofSeconds(5))
                                 .await(),
                         answer -> answer.json().getBoolean("final", false));
         return told.json().getString("state").equals("committed")

@@ -2,7 +2,7 @@ package health.countersign.partners;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.JsonEdits;
-import health.countersign.member.review.FhirJson;
+import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.submit.JsonSlices;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

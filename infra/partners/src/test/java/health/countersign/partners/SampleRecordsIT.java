@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.member.review.FhirJson;
+import health.countersign.member.review.resource.FhirJson;
 import health.countersign.processes.Samples;
 import java.io.IOException;
 import java.io.InputStream;

@@ -19,7 +19,9 @@ import org.mitre.synthea.engine.Generator;
 import org.mitre.synthea.engine.Generator.GeneratorOptions;
 import org.mitre.synthea.helpers.Config;
 
-/** Makes synthetic people, the same ones for the same seed, and keeps a few whose records are varied and not too long. */
+/**
+ * Makes synthetic people, the same ones for the same seed, and keeps a few whose records are varied and not too long.
+ */
 public final class MakePatients {
     private static final long TODAY = 1_775_001_600_000L; // 2026-04-01T00:00:00Z
     private static final Pattern TYPE = Pattern.compile("\"resource\": \\{\\s*\"resourceType\": \"([A-Za-z]+)\"");

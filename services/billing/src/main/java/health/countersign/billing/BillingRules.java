@@ -3,7 +3,7 @@ package health.countersign.billing;
 import health.countersign.member.review.RuleBook;
 import health.countersign.member.review.RuleBook.RatedRule;
 import health.countersign.member.review.RuleSettings;
-import health.countersign.member.review.SharedRules;
+import health.countersign.member.review.rule.SharedRules;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -11,8 +11,8 @@ import health.countersign.gateway.hl7v2.feed.Receiver;
 import health.countersign.gateway.http.AddressFile;
 import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.journal.Journal;
-import health.countersign.gateway.x12.ClaimDesk;
 import health.countersign.gateway.x12.ClaimFolder;
+import health.countersign.gateway.x12.ClaimIntake;
 import health.countersign.gateway.x12.ClaimsApi;
 import health.countersign.gateway.x12.X12Format;
 import health.countersign.platform.Platform;
@@ -97,7 +97,7 @@ public final class GatewayVerticle extends VerticleBase {
     }
 
     private Future<Void> claims(Journal journal, OwnService service, Router router) {
-        ClaimDesk desk = new ClaimDesk(
+        ClaimIntake desk = new ClaimIntake(
                 vertx, settings.organization(), settings.x12(), journal, service.fhir(), platform.clock());
         new ClaimsApi(desk).mount(router);
         Optional<ClaimFolder> folder = settings.x12().folder().map(path -> new ClaimFolder(desk, path));

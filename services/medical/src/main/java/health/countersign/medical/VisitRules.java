@@ -2,12 +2,12 @@ package health.countersign.medical;
 
 import health.countersign.member.review.CardEntry;
 import health.countersign.member.review.CardState;
-import health.countersign.member.review.EntryIndex;
-import health.countersign.member.review.FhirReference;
 import health.countersign.member.review.ProposedChange;
 import health.countersign.member.review.ReviewRule;
 import health.countersign.member.review.RuleSettings;
-import health.countersign.member.review.Span;
+import health.countersign.member.review.resource.EntryIndex;
+import health.countersign.member.review.resource.FhirReference;
+import health.countersign.member.review.resource.Span;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * A clinical entry begins within the visit that it names. In real data one in ten does not: results and orders come
- * hours to weeks after the visit (docs/data.md), so these are remarks: one for what is near, one for what is far.
+ * hours to weeks after the visit (infra/synthea/data.md), so these are remarks: one for what is near, one for what is
+ * far.
  */
 final class VisitRules {
     private VisitRules() {}

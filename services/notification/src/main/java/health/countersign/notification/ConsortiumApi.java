@@ -1,6 +1,10 @@
 package health.countersign.notification;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.notification.event.Sentences;
+import health.countersign.notification.log.Versions;
+import health.countersign.notification.log.Voices;
+import health.countersign.notification.stream.Entitlement;
 import health.countersign.platform.http.Bearer;
 import io.vertx.core.Handler;
 import io.vertx.core.json.Json;

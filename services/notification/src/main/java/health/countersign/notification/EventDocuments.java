@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import health.countersign.notification.event.Step;
+import health.countersign.notification.stream.CloudEvent;
 import health.countersign.platform.http.Answer;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
@@ -16,7 +18,6 @@ import java.util.Map;
 
 /** The JSON Schemas that events name, and the AsyncAPI document. Both take their schemas from the OpenAPI document. */
 final class EventDocuments {
-    static final String SCHEMAS = "/schemas/notification-v1.json";
 
     private static final String COMPONENTS = "#/components/schemas/";
     private static final String DEFINITIONS = "#/$defs/";
@@ -28,7 +29,7 @@ final class EventDocuments {
 
     /** Both are open to everybody, also to pages of other origins. */
     static void mount(Router router) {
-        Map.of(SCHEMAS, schemas(), "/asyncapi.json", asyncApi())
+        Map.of(CloudEvent.SCHEMAS, schemas(), "/asyncapi.json", asyncApi())
                 .forEach((path, document) -> router.get(path)
                         .handler(Answer.json(200, Buffer.buffer(document.toPrettyString()))
                                 .with("access-control-allow-origin", "*")::send));

@@ -2,6 +2,8 @@ package health.countersign.notification;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.notification.Tickets.Ticket;
+import health.countersign.notification.cursor.CursorCodec;
+import health.countersign.notification.cursor.Progress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,9 +1,15 @@
 package health.countersign.notification;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.notification.ExpiredException.Gap;
 import health.countersign.notification.NotificationSettings.StreamSettings;
 import health.countersign.notification.Tickets.Ticket;
+import health.countersign.notification.cursor.ExpiredException;
+import health.countersign.notification.cursor.ExpiredException.Gap;
+import health.countersign.notification.stream.CloudEvent;
+import health.countersign.notification.stream.Reader;
+import health.countersign.notification.stream.Streams;
+import health.countersign.notification.stream.SubscribeRequests;
+import health.countersign.notification.stream.Subscription;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.HttpApi;
 import health.countersign.platform.http.Problem;

@@ -1,6 +1,10 @@
 package health.countersign.notification;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.notification.cursor.ExpiredException;
+import health.countersign.notification.cursor.GapTree;
+import health.countersign.notification.cursor.Progress;
+import health.countersign.notification.stream.Subscription;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.Json;
 import java.util.List;

@@ -27,8 +27,9 @@ import java.util.Set;
  *     least 32 bytes
  * @param window how many notifications are kept in memory, of about a kilobyte each, and so many changes that ended;
  *     older ones are read from the log again
- * @param services where browsers reach the services of organizations, such as {@code https://records.hospital-a.example},
- *     which the dashboard asks for the numbers of claims, and at which events name the Provenance of a change
+ * @param services where browsers reach the services of organizations, such as {@code
+ *     https://records.hospital-a.example}, which the dashboard asks for the numbers of claims, and at which events name
+ *     the Provenance of a change
  * @param stream what subscribers are granted
  * @param webhooks how events are sent to endpoints
  */

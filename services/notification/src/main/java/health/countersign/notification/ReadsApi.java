@@ -1,6 +1,11 @@
 package health.countersign.notification;
 
 import health.countersign.domain.CardId;
+import health.countersign.notification.stream.Entitlement;
+import health.countersign.notification.stream.Reader;
+import health.countersign.notification.stream.ReadsFile;
+import health.countersign.notification.stream.StreamRead;
+import health.countersign.notification.stream.StreamRecorder;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.Problems;

@@ -1,5 +1,9 @@
 package health.countersign.notification;
 
+import health.countersign.notification.cursor.ExpiredException;
+import health.countersign.notification.cursor.GapTree;
+import health.countersign.notification.cursor.Progress;
+import health.countersign.notification.stream.Subscription;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,11 @@ package health.countersign.notification;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.notification.NotificationSettings.StreamSettings;
+import health.countersign.notification.stream.CloudEvent;
+import health.countersign.notification.stream.Reader;
+import health.countersign.notification.stream.Streams;
+import health.countersign.notification.stream.SubscribeRequests;
+import health.countersign.notification.stream.Subscription;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.http.HttpApi;
 import health.countersign.platform.http.Problems;

@@ -1,5 +1,6 @@
 package health.countersign.notification;
 
+import health.countersign.notification.stream.Reader;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Handler;

@@ -2,6 +2,8 @@ package health.countersign.notification;
 
 import health.countersign.domain.Base64Url;
 import health.countersign.domain.OrganizationId;
+import health.countersign.notification.cursor.CursorCodec;
+import health.countersign.notification.stream.Reader;
 import health.countersign.platform.auth.Caller;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;

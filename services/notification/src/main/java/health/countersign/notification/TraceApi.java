@@ -2,6 +2,11 @@ package health.countersign.notification;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.notification.event.Notification;
+import health.countersign.notification.log.Window;
+import health.countersign.notification.stream.CloudEvent;
+import health.countersign.notification.stream.Reader;
+import health.countersign.notification.stream.Streams;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.Purpose;

@@ -15,6 +15,7 @@ import health.countersign.domain.Rejection;
 import health.countersign.domain.Section;
 import health.countersign.domain.Subject;
 import health.countersign.ledger.Draft;
+import health.countersign.notification.event.Step;
 import health.countersign.platform.log.Topic;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;

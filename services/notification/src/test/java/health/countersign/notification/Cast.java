@@ -34,13 +34,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Two hospitals, a clinic, a billing office and an insurer, with keys made from their names. */
-final class Cast {
-    static final OrganizationId RIVERSIDE = new OrganizationId("riverside");
-    static final OrganizationId ST_MARY = new OrganizationId("st-mary");
-    static final OrganizationId LAKESIDE = new OrganizationId("lakeside");
-    static final OrganizationId MERIDIAN = new OrganizationId("meridian");
-    static final OrganizationId NORTHSTAR = new OrganizationId("northstar");
-    static final int LANES = 4;
+public final class Cast {
+    public static final OrganizationId RIVERSIDE = new OrganizationId("riverside");
+    public static final OrganizationId ST_MARY = new OrganizationId("st-mary");
+    public static final OrganizationId LAKESIDE = new OrganizationId("lakeside");
+    public static final OrganizationId MERIDIAN = new OrganizationId("meridian");
+    public static final OrganizationId NORTHSTAR = new OrganizationId("northstar");
+    public static final int LANES = 4;
 
     private static final List<String> USES = List.of("approval", "seal", "recovery", "wrapping");
     private static final String CLINICAL = "all(any(role:medical), any(role:billing, role:insurance))";
@@ -57,7 +57,7 @@ final class Cast {
     private final LaneTransactions transactions;
     private final Epoch epoch;
 
-    Cast() {
+    public Cast() {
         keys = MEMBERS.keySet().stream()
                 .flatMap(id -> USES.stream().map(use -> id + "/" + use))
                 .collect(Collectors.toMap(Function.identity(), this::newKey));
@@ -85,7 +85,7 @@ final class Cast {
      *
      * @param renewed get new keys; who is no member joins as a hospital
      */
-    Cast amended(Set<OrganizationId> renewed, Set<OrganizationId> leaving, String sealPolicy) {
+    public Cast amended(Set<OrganizationId> renewed, Set<OrganizationId> leaving, String sealPolicy) {
         Map<String, SigningKey> next = new HashMap<>(keys);
         Map<OrganizationId, Organization> members = new TreeMap<>();
         document().organizations().forEach(member -> members.put(member.id(), member));
@@ -113,20 +113,20 @@ final class Cast {
     }
 
     /** After the first amendment, which changes nothing. */
-    Cast amended() {
+    public Cast amended() {
         return amended(Set.of(), Set.of(), document().sealPolicy().text());
     }
 
-    Epoch epoch() {
+    public Epoch epoch() {
         return epoch;
     }
 
-    Amendment amendment() {
+    public Amendment amendment() {
         return epoch.amendment().orElseThrow();
     }
 
     /** A member's word that a lane has entered this version. */
-    Event entered(int lane) {
+    public Event entered(int lane) {
         Digest fingerprint = amendment().fingerprint();
         byte[] bytes = EpochWitness.signedBytes(lane, fingerprint, ST_MARY);
         return new EpochEntered(new EpochWitness(
@@ -155,11 +155,11 @@ final class Cast {
                 .toList();
     }
 
-    Consortium consortium() {
+    public Consortium consortium() {
         return consortium;
     }
 
-    ConsortiumDocument document() {
+    public ConsortiumDocument document() {
         return epoch.document();
     }
 
@@ -167,11 +167,11 @@ final class Cast {
         return transactions;
     }
 
-    SignatureVerifier verifier() {
+    public SignatureVerifier verifier() {
         return ed25519;
     }
 
-    SigningKey key(OrganizationId organization, String use) {
+    public SigningKey key(OrganizationId organization, String use) {
         return keys.get(organization + "/" + use);
     }
 

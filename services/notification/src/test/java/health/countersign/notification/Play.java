@@ -48,14 +48,14 @@ import java.util.UUID;
  * Makes the events of changes' lives as the members of a cast would, signatures included; the same seed, the same
  * play.
  */
-final class Play {
+public final class Play {
     static final Instant DEADLINE = Instant.parse("2030-01-01T00:00:00Z");
 
     private final Cast cast;
     private final Random random;
     private final long[] seq = new long[Cast.LANES];
 
-    Play(Cast cast, long seed) {
+    public Play(Cast cast, long seed) {
         this.cast = cast;
         this.random = new Random(seed);
     }
@@ -68,20 +68,20 @@ final class Play {
         return cast.epoch();
     }
 
-    CardId card() {
+    public CardId card() {
         return new CardId(new UUID(random.nextLong(), random.nextLong()).toString());
     }
 
-    CardId card(int lane) {
+    public CardId card(int lane) {
         CardId card = card();
         return card.lane(Cast.LANES) == lane ? card : card(lane);
     }
 
-    Proposal propose(CardId card, Section section, OrganizationId author) {
+    public Proposal propose(CardId card, Section section, OrganizationId author) {
         return propose(card, section, author, Parties.ALL);
     }
 
-    Proposal propose(CardId card, Section section, OrganizationId author, Parties parties) {
+    public Proposal propose(CardId card, Section section, OrganizationId author, Parties parties) {
         return propose(card, section, author, parties, Optional.empty());
     }
 
@@ -106,7 +106,7 @@ final class Play {
         return new Proposal(header, cast.key(author, "approval").sign(Proposal.signedBytes(header)));
     }
 
-    Event submitted(Proposal proposal) {
+    public Event submitted(Proposal proposal) {
         return new ProposalSubmitted(proposal, Bytes.of(new byte[16]), List.of());
     }
 
@@ -123,7 +123,7 @@ final class Play {
                 cast.key(organization, "approval").sign(bytes));
     }
 
-    Event approved(Proposal proposal, OrganizationId organization, Finding... remarks) {
+    public Event approved(Proposal proposal, OrganizationId organization, Finding... remarks) {
         return new ApprovalGiven(approval(proposal, organization, remarks));
     }
 
@@ -134,7 +134,7 @@ final class Play {
                 new Approval(proposal.id(), organization, honest.basis(), List.of(), honest.signature()));
     }
 
-    Event refused(Proposal proposal, OrganizationId organization, String code, String pointer) {
+    public Event refused(Proposal proposal, OrganizationId organization, String code, String pointer) {
         List<Finding> reasons = List.of(new Finding(code, pointer));
         byte[] bytes = Refusal.signedBytes(cast.document().version(), proposal.id(), organization, reasons);
         return new ApprovalRefused(new Refusal(
@@ -144,7 +144,7 @@ final class Play {
                 cast.key(organization, "approval").sign(bytes)));
     }
 
-    Event endorsed(Proposal proposal, OrganizationId... approving) {
+    public Event endorsed(Proposal proposal, OrganizationId... approving) {
         return new ProposalEndorsed(Subject.of(proposal), List.of(approving));
     }
 
@@ -152,7 +152,7 @@ final class Play {
         return new ProposalRejected(Subject.of(proposal), new Rejection.Refused(List.of(refusing)));
     }
 
-    Draft draft(int lane, List<Proposal> proposals) {
+    public Draft draft(int lane, List<Proposal> proposals) {
         List<EndorsedChange> changes = proposals.stream()
                 .map(proposal -> new EndorsedChange(proposal, List.of(), List.of()))
                 .toList();
@@ -162,7 +162,7 @@ final class Play {
     }
 
     /** The draft with which a lane leaves this cast's version. */
-    Draft epochDraft(int lane, Amendment amendment) {
+    public Draft epochDraft(int lane, Amendment amendment) {
         String parent = Digest.of(new byte[] {(byte) lane, (byte) seq[lane]}).hex();
         Batch batch = new Batch(
                 cast.document().version(),
@@ -177,7 +177,7 @@ final class Play {
         return cast.transactions().draft(cast.consortium().lanes().get(lane), batch);
     }
 
-    Event drafted(Draft draft) {
+    public Event drafted(Draft draft) {
         return new BatchDrafted(draft.position(), draft.text());
     }
 

@@ -2,6 +2,11 @@ package health.countersign.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.notification.cursor.CursorCodec;
+import health.countersign.notification.cursor.Progress;
+import health.countersign.notification.event.Delivery;
+import health.countersign.notification.event.Notification;
+import health.countersign.notification.log.Telling;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,6 +7,9 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.ledger.Draft;
+import health.countersign.notification.event.Fact;
+import health.countersign.notification.event.Flow;
+import health.countersign.notification.event.Place;
 import health.countersign.platform.log.Topic;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /** The lives of many changes of one lane, written down as the facts of each topic, in the topic's order. */
-final class Script {
-    static final int LANE = 2;
+public final class Script {
+    public static final int LANE = 2;
 
     private final Play play;
     private final Map<Topic, List<Fact>> facts = new EnumMap<>(Topic.class);
@@ -32,7 +35,7 @@ final class Script {
 
     /** Batches of changes, some of them refused, each written before the next begins; some facts are written twice, and
      * some come late, or again, at any time. */
-    static Script of(Cast cast, long seed, int batches) {
+    public static Script of(Cast cast, long seed, int batches) {
         Script script = new Script(new Play(cast, seed));
         for (int batch = 0; batch < batches; batch++) {
             script.batch();
@@ -40,7 +43,7 @@ final class Script {
         return script;
     }
 
-    List<Fact> facts(Topic topic) {
+    public List<Fact> facts(Topic topic) {
         return facts.get(topic);
     }
 

@@ -8,6 +8,7 @@ import health.countersign.domain.Event;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
+import health.countersign.notification.event.Step;
 import health.countersign.platform.log.Topic;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

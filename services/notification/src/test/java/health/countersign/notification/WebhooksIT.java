@@ -7,6 +7,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
+import health.countersign.notification.event.Flow;
 import health.countersign.notification.webhook.WebhookSettings;
 import health.countersign.platform.access.AccessPlan;
 import health.countersign.platform.log.Topic;

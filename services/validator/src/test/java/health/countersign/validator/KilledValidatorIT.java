@@ -12,12 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A validator that is killed without warning at each step of a batch; another one goes on with what the log holds. */
-@Tag("campaign")
+@LongCampaign
 class KilledValidatorIT {
     @TempDir
     private Path directory;
@@ -30,7 +29,6 @@ class KilledValidatorIT {
         children.forEach(ChildValidator::kill);
     }
 
-    @LongCampaign
     @Test
     void aKilledValidatorGoesOnWhereverItWas() {
         try (Stage stage = new Stage(directory, 1)) {

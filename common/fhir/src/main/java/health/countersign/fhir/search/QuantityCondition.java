@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A quantity to compare with, such as {@code gt5.4|http://unitsofmeasure.org|mmol/L}: see FHIR R4, 3.1.1.4.11. Units are
- * compared as they are written.
+ * A quantity to compare with, such as {@code gt5.4|http://unitsofmeasure.org|mmol/L}: see FHIR R4, 3.1.1.4.11. Units
+ * are compared as they are written.
  *
  * @param system empty for any; the code may be the unit's name then
  * @param code empty for any

@@ -5,14 +5,17 @@ import health.countersign.domain.Finding;
 import health.countersign.domain.Header;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import health.countersign.member.answer.Reading.Opened;
+import health.countersign.member.card.ParsedEntries;
+import health.countersign.member.card.ReadResult.Opened;
+import health.countersign.member.card.RefusalReason;
+import health.countersign.member.card.StoredCard;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.review.CardEntry;
 import health.countersign.member.review.ProposedChange;
 import health.countersign.member.review.ReviewVerdict;
 import health.countersign.member.review.RuleBook;
-import health.countersign.member.review.SectionTable;
-import health.countersign.member.store.Session;
+import health.countersign.member.review.resource.SectionTable;
+import health.countersign.member.store.engine.Session;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,9 +29,9 @@ final class ContentReview {
     private final MemberIdentity self;
     private final RuleBook rules;
     private final Session session;
-    private final Resources resources;
+    private final ParsedEntries resources;
 
-    ContentReview(MemberIdentity self, RuleBook rules, Session session, Resources resources) {
+    ContentReview(MemberIdentity self, RuleBook rules, Session session, ParsedEntries resources) {
         this.self = self;
         this.rules = rules;
         this.session = session;

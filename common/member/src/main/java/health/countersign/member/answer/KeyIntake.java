@@ -8,12 +8,13 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
+import health.countersign.member.card.RefusalReason;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.SectionKeys;
 import health.countersign.member.store.Erasures;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.SectionKeyTable;
-import health.countersign.member.store.Session;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.SectionKeyTable;
+import health.countersign.member.store.proposal.Proposals;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,7 @@ final class KeyIntake {
                 .add(
                         header.card(),
                         header.section(),
-                        new SectionKeyTable.Brought(submitted.proposal().id(), brought));
+                        new SectionKeyTable.SectionKeyRow(submitted.proposal().id(), brought));
         return List.of();
     }
 

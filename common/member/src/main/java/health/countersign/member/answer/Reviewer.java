@@ -13,21 +13,28 @@ import health.countersign.domain.Form;
 import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
 import health.countersign.ledger.Rules;
+import health.countersign.member.card.Consents;
+import health.countersign.member.card.ContentReader;
+import health.countersign.member.card.EntryFill;
+import health.countersign.member.card.Handovers;
+import health.countersign.member.card.ParsedEntries;
+import health.countersign.member.card.ReadResult;
+import health.countersign.member.card.RefusalReason;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.review.ReviewVerdict;
 import health.countersign.member.review.RuleBook;
-import health.countersign.member.store.Answers;
-import health.countersign.member.store.Attachments;
-import health.countersign.member.store.Changes;
-import health.countersign.member.store.ContentState;
-import health.countersign.member.store.Entries;
-import health.countersign.member.store.MissingContents;
-import health.countersign.member.store.ProposalState;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.StoreException;
-import health.countersign.member.store.StoredProposal;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.engine.StoreException;
+import health.countersign.member.store.entry.Attachments;
+import health.countersign.member.store.entry.Entries;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.ledger.MissingContents;
+import health.countersign.member.store.proposal.Answers;
+import health.countersign.member.store.proposal.ContentState;
+import health.countersign.member.store.proposal.ProposalState;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.StoredProposal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -45,13 +52,14 @@ public final class Reviewer {
 
     private final MemberIdentity self;
     private final RuleBook book;
-    private final Resources resources;
+    private final ParsedEntries resources;
     private final LostOutcomes lost;
     private final InstantSource clock;
     private volatile Runnable filesWanted = () -> {};
 
     /** @param resources the parsed entries that reviews share; touched by the store's writer only */
-    public Reviewer(MemberIdentity self, RuleBook book, Resources resources, LostOutcomes lost, InstantSource clock) {
+    public Reviewer(
+            MemberIdentity self, RuleBook book, ParsedEntries resources, LostOutcomes lost, InstantSource clock) {
         this.self = self;
         this.book = book;
         this.resources = resources;
@@ -180,19 +188,19 @@ public final class Reviewer {
     }
 
     private Optional<Answer> answer(Session session, Proposal proposal, Optional<Bytes> ciphertext) {
-        Reading reading = new ContentReader(self, session).read(proposal.header(), ciphertext);
+        ReadResult reading = new ContentReader(self, session).read(proposal.header(), ciphertext);
         Proposals proposals = new Proposals(session);
-        if (reading instanceof Reading.Waiting) {
+        if (reading instanceof ReadResult.Waiting) {
             return Optional.empty();
         }
-        if (reading instanceof Reading.Closed) {
+        if (reading instanceof ReadResult.Closed) {
             return say(session, proposal, Basis.HEADER, new ReviewVerdict(List.of(), List.of()));
         }
-        if (reading instanceof Reading.Damaged damaged) {
+        if (reading instanceof ReadResult.Damaged damaged) {
             proposals.content(proposal.id(), ContentState.DAMAGED);
             return say(session, proposal, Basis.CONTENT, refusal(damaged.reason()));
         }
-        Reading.Opened opened = (Reading.Opened) reading;
+        ReadResult.Opened opened = (ReadResult.Opened) reading;
         if (!self.isAmong(proposal.header().parties())) {
             return Optional.empty(); // a reader by consent takes it when it is committed
         }
@@ -255,7 +263,7 @@ public final class Reviewer {
     }
 
     /** In doubt a change is refused: a rule that breaks on a hostile content must not stop the lane. */
-    private ReviewVerdict judge(Session session, Proposal proposal, Reading.Opened opened) {
+    private ReviewVerdict judge(Session session, Proposal proposal, ReadResult.Opened opened) {
         if (opened.content().hasAttachments()
                 && !rules(session, proposal.header()).epoch().allows(Form.ATTACHMENTS)) {
             return refusal(RefusalReason.FORM_NOT_AGREED);
@@ -275,7 +283,7 @@ public final class Reviewer {
         }
     }
 
-    private boolean isConsented(Session session, Proposal proposal, Reading.Opened opened) {
+    private boolean isConsented(Session session, Proposal proposal, ReadResult.Opened opened) {
         if (!self.epoch().allows(Form.CONSENT)) {
             return true;
         }

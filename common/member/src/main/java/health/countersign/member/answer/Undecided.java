@@ -4,12 +4,13 @@ import health.countersign.domain.BatchCondition;
 import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Rejection.RequirementRejected;
+import health.countersign.member.card.Handovers;
 import health.countersign.member.store.Groups;
-import health.countersign.member.store.ProposalState;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.Repeats;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.StoredProposal;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.proposal.ProposalState;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.Repeats;
+import health.countersign.member.store.proposal.StoredProposal;
 import java.util.Optional;
 
 /** Tells proposals that ended because nobody decided them from those that somebody did not want. */

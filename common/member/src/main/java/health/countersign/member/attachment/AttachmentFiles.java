@@ -3,11 +3,11 @@ package health.countersign.member.attachment;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Digest;
 import health.countersign.member.content.Attachment;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.AttachmentSettings;
-import health.countersign.member.store.Attachments;
-import health.countersign.member.store.Attachments.State;
-import health.countersign.member.store.LooseFiles;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.AttachmentSettings;
+import health.countersign.member.store.entry.Attachments;
+import health.countersign.member.store.entry.Attachments.State;
+import health.countersign.member.store.entry.LooseFiles;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
 import io.vertx.core.Future;
@@ -42,14 +42,15 @@ public final class AttachmentFiles {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final Logger LOG = LoggerFactory.getLogger(AttachmentFiles.class);
 
-    private final Work work;
+    private final StoreExecutor work;
     private final InstantSource clock;
     private final Optional<FileStore> store;
     private final WorkerExecutor workers;
     private final Bytes secret = newKey();
 
     /** @param settings without them this organization keeps no files */
-    public AttachmentFiles(Vertx vertx, Work work, Optional<AttachmentSettings> settings, InstantSource clock) {
+    public AttachmentFiles(
+            Vertx vertx, StoreExecutor work, Optional<AttachmentSettings> settings, InstantSource clock) {
         this.work = work;
         this.clock = clock;
         this.store = settings.map(FileStore::open);

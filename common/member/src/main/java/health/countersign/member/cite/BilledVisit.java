@@ -1,8 +1,8 @@
 package health.countersign.member.cite;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.member.review.FhirReference;
-import health.countersign.member.review.FoundReference;
+import health.countersign.member.review.resource.FhirReference;
+import health.countersign.member.review.resource.FoundReference;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;

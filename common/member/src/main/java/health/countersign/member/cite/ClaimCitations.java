@@ -11,15 +11,15 @@ import health.countersign.domain.Section;
 import health.countersign.member.cite.CitationSource.Given;
 import health.countersign.member.cite.CitationSource.Query;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
-import health.countersign.member.review.CareCitations;
-import health.countersign.member.review.FhirReference;
-import health.countersign.member.store.Cards;
-import health.countersign.member.store.Changes;
-import health.countersign.member.store.Entries;
-import health.countersign.member.store.Session;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.review.resource.CareCitations;
+import health.countersign.member.review.resource.FhirReference;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.Entries;
+import health.countersign.member.store.ledger.Cards;
+import health.countersign.member.store.ledger.Changes;
 import health.countersign.member.submit.Submission;
-import health.countersign.member.view.CitationOffice;
+import health.countersign.member.view.CitationService;
 import health.countersign.platform.auth.Outbound;
 import health.countersign.platform.http.Problem;
 import io.vertx.core.Future;
@@ -44,17 +44,17 @@ public final class ClaimCitations {
             CareCitations.FIELDS.stream().map(LeafField::of).collect(Collectors.toUnmodifiableSet());
 
     private final MemberIdentity self;
-    private final Work work;
+    private final StoreExecutor work;
     private final Optional<CitationSource> source;
 
-    private ClaimCitations(MemberIdentity self, Work work, Optional<CitationSource> source) {
+    private ClaimCitations(MemberIdentity self, StoreExecutor work, Optional<CitationSource> source) {
         this.self = self;
         this.work = work;
         this.source = source;
     }
 
     /** Asks nobody. */
-    public static ClaimCitations none(MemberIdentity self, Work work) {
+    public static ClaimCitations none(MemberIdentity self, StoreExecutor work) {
         return new ClaimCitations(self, work, Optional.empty());
     }
 
@@ -64,7 +64,7 @@ public final class ClaimCitations {
      * @param scope that citations want
      */
     public static ClaimCitations of(
-            Vertx vertx, MemberIdentity self, Work work, Optional<Outbound> outbound, String scope) {
+            Vertx vertx, MemberIdentity self, StoreExecutor work, Optional<Outbound> outbound, String scope) {
         return new ClaimCitations(self, work, outbound.map(way -> new CitationSource(vertx, way, scope)));
     }
 
@@ -115,7 +115,7 @@ public final class ClaimCitations {
     /** Of what this organization reads itself; what is not confirmed stays uncited, and reviewers judge that. */
     private List<Citation> own(Session session, CardId card, Set<FhirReference> references) {
         Entries entries = new Entries(session);
-        CitationOffice office = new CitationOffice(self, session);
+        CitationService office = new CitationService(self, session);
         return references.stream()
                 .flatMap(reference -> entries.current(card, reference.type(), reference.id()).stream())
                 .filter(entry -> entry.section() == Section.MEDICAL)

@@ -9,7 +9,7 @@ import health.countersign.domain.MalformedException;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
-import health.countersign.member.review.FhirJson;
+import health.countersign.member.review.resource.FhirJson;
 import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;

@@ -9,7 +9,7 @@ import health.countersign.domain.Digest;
 import health.countersign.domain.LeafField;
 import health.countersign.domain.MerklePaths;
 import health.countersign.domain.MerkleTree;
-import health.countersign.member.review.EntryIndex;
+import health.countersign.member.review.resource.EntryIndex;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;

@@ -21,19 +21,19 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import health.countersign.member.answer.RefusalReason;
+import health.countersign.member.card.RefusalReason;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.OrganizationKeys;
-import health.countersign.member.store.Answers;
-import health.countersign.member.store.ContentState;
 import health.countersign.member.store.Erasures;
-import health.countersign.member.store.Outbox;
-import health.countersign.member.store.Outbox.Parcel;
-import health.countersign.member.store.ProposalState;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.StoredProposal;
-import health.countersign.member.store.Touches;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.proposal.Answers;
+import health.countersign.member.store.proposal.ContentState;
+import health.countersign.member.store.proposal.Outbox;
+import health.countersign.member.store.proposal.Outbox.OutboxRecord;
+import health.countersign.member.store.proposal.ProposalState;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.StoredProposal;
+import health.countersign.member.store.proposal.Touches;
 import health.countersign.member.submit.Author;
 import health.countersign.member.submit.Entitlement;
 import health.countersign.platform.http.Problem;
@@ -72,7 +72,7 @@ public final class ErasureWords {
      * @param section {@link Section#IDENTITY} for the whole card
      * @throws health.countersign.platform.http.ProblemException if it cannot be
      */
-    public Parcel propose(CardId card, Section section, Instant now) {
+    public OutboxRecord propose(CardId card, Section section, Instant now) {
         Epoch epoch = self.rules(session, self.lane(card)).epoch();
         OrganizationKeys own = Author.keys(self, epoch);
         Entitlement.require(epoch, Form.ERASURE);
@@ -86,7 +86,7 @@ public final class ErasureWords {
         }
         Proposal proposal = new Proposal(header, self.sign(own, Proposal.signedBytes(header)));
         byte[] record = EventCodec.encode(List.of(new Event.ProposalSubmitted(proposal, NOTHING, List.of())));
-        Parcel parcel = new Parcel(proposal.id(), self.lane(card), card, Bytes.of(record));
+        OutboxRecord parcel = new OutboxRecord(proposal.id(), self.lane(card), card, Bytes.of(record));
         new Outbox(session).add(parcel);
         new Proposals(session)
                 .add(proposal, ProposalState.SUBMITTED, ContentState.CLOSED, Optional.empty(), Optional.empty());

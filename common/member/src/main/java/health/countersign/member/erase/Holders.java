@@ -8,11 +8,11 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.store.CardReaders;
-import health.countersign.member.store.Changes;
 import health.countersign.member.store.Erasers;
 import health.countersign.member.store.Erasures;
-import health.countersign.member.store.Session;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.CardReaders;
+import health.countersign.member.store.ledger.Changes;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -63,7 +63,9 @@ public final class Holders {
         }
     }
 
-    /** By the version of the lane: a view that is rebuilt erases what this organization agreed to while it could. */
+    /**
+     * By the version of the lane: a read model that is rebuilt erases what this organization agreed to while it could.
+     */
     private boolean hasLeft(Header header) {
         Epoch epoch = self.rules(session, self.lane(header.card())).epoch();
         return epoch.document().organization(self.id()).isEmpty()

@@ -2,10 +2,15 @@ package health.countersign.member.fhir;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ChangeId;
+import health.countersign.member.fhir.plan.ResponseEntries;
+import health.countersign.member.fhir.response.BundleWriter;
+import health.countersign.member.fhir.response.FhirAnswer;
+import health.countersign.member.fhir.write.ChangeOutcome;
+import health.countersign.member.fhir.write.FhirWriter;
 import health.countersign.member.http.ReadRecorder;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.StoredProposal;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.StoredProposal;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Answer;
@@ -22,12 +27,12 @@ import java.util.Optional;
 final class AsyncApi {
     static final String PATH = "_async/";
 
-    private final Work work;
+    private final StoreExecutor work;
     private final FhirRequests requests;
     private final FhirWriter writer;
     private final ReadRecorder recorder;
 
-    AsyncApi(Work work, FhirRequests requests, FhirWriter writer, ReadRecorder recorder) {
+    AsyncApi(StoreExecutor work, FhirRequests requests, FhirWriter writer, ReadRecorder recorder) {
         this.work = work;
         this.requests = requests;
         this.writer = writer;
@@ -66,9 +71,9 @@ final class AsyncApi {
         }
     }
 
-    private Future<Answer> answer(RoutingContext context, Caller caller, Fate fate) {
+    private Future<Answer> answer(RoutingContext context, Caller caller, ChangeOutcome fate) {
         String baseUrl = requests.baseUrl(context);
-        if (fate instanceof Fate.Undecided undecided) {
+        if (fate instanceof ChangeOutcome.Undecided undecided) {
             String progress =
                     "%d of %d answers".formatted(undecided.answers(), undecided.answers() + undecided.awaited());
             return Future.succeededFuture(
@@ -76,11 +81,11 @@ final class AsyncApi {
         }
         BundleWriter bundle = new BundleWriter(baseUrl, "batch-response");
         ResponseEntries responses = new ResponseEntries(baseUrl);
-        if (fate instanceof Fate.Ended ended) {
+        if (fate instanceof ChangeOutcome.Ended ended) {
             bundle.add(ResponseEntries.refused(ended.problem()));
             return Future.succeededFuture(FhirAnswer.of(200, bundle.whole()));
         }
-        ChangeId committed = ((Fate.Committed) fate).change();
+        ChangeId committed = ((ChangeOutcome.Committed) fate).change();
         return work.read(session -> {
             FhirReadApi.reader(session, caller, Permission.READ, baseUrl)
                     .written(committed)

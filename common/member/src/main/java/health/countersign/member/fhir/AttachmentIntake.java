@@ -6,11 +6,15 @@ import health.countersign.domain.MalformedException;
 import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.content.Attachment;
 import health.countersign.member.fhir.Binaries.Binary;
-import health.countersign.member.fhir.BundleRequest.Entry;
-import health.countersign.member.fhir.BundleRequest.Sender;
-import health.countersign.member.identity.Work;
-import health.countersign.member.review.FhirJson;
-import health.countersign.member.store.Session;
+import health.countersign.member.fhir.plan.BundleRequest;
+import health.countersign.member.fhir.plan.BundleRequest.Entry;
+import health.countersign.member.fhir.plan.BundleRequest.Sender;
+import health.countersign.member.fhir.plan.ResponseEntries;
+import health.countersign.member.fhir.response.Issue;
+import health.countersign.member.fhir.write.BundleRun;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.review.resource.FhirJson;
+import health.countersign.member.store.engine.Session;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirAccess;
 import health.countersign.platform.auth.Permission;
@@ -38,11 +42,11 @@ final class AttachmentIntake {
     /** No change holds a longer resource: it is put into base64 twice. */
     private static final int BEYOND_A_CHANGE = EventLog.MAX_RECORD_BYTES / 16 * 9;
 
-    private final Work work;
+    private final StoreExecutor work;
     private final AttachmentFiles files;
     private final Uploads uploads;
 
-    AttachmentIntake(Work work, AttachmentFiles files, Uploads uploads) {
+    AttachmentIntake(StoreExecutor work, AttachmentFiles files, Uploads uploads) {
         this.work = work;
         this.files = files;
         this.uploads = uploads;

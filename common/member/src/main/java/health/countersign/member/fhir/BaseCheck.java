@@ -2,6 +2,7 @@ package health.countersign.member.fhir;
 
 import health.countersign.fhir.ValidationIssue;
 import health.countersign.hapi.BaseValidation;
+import health.countersign.member.fhir.response.Issue;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
 import io.vertx.core.Future;

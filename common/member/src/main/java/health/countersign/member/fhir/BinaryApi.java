@@ -6,9 +6,10 @@ import health.countersign.domain.MalformedException;
 import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.content.Attachment;
 import health.countersign.member.fhir.Binaries.Binary;
+import health.countersign.member.fhir.response.FhirAnswer;
 import health.countersign.member.http.ReadRecorder;
-import health.countersign.member.identity.Work;
-import health.countersign.member.review.FhirJson;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.review.resource.FhirJson;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Gzip;
 import health.countersign.platform.http.HttpApi;
@@ -32,13 +33,14 @@ import java.util.function.Supplier;
 final class BinaryApi {
     private static final String PATH = "/fhir/" + Binaries.TYPE;
 
-    private final Work work;
+    private final StoreExecutor work;
     private final FhirRequests requests;
     private final AttachmentFiles files;
     private final Uploads uploads;
     private final ReadRecorder recorder;
 
-    BinaryApi(Work work, FhirRequests requests, AttachmentFiles files, Uploads uploads, ReadRecorder recorder) {
+    BinaryApi(
+            StoreExecutor work, FhirRequests requests, AttachmentFiles files, Uploads uploads, ReadRecorder recorder) {
         this.work = work;
         this.requests = requests;
         this.files = files;

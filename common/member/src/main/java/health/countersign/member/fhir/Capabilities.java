@@ -8,7 +8,7 @@ import health.countersign.fhir.search.Kind;
 import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchTable;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.review.SectionTable;
+import health.countersign.member.review.resource.SectionTable;
 import health.countersign.platform.auth.SmartConfiguration;
 import java.net.URI;
 import java.util.ArrayList;

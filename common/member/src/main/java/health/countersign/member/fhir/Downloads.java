@@ -4,6 +4,8 @@ import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.content.Attachment;
 import health.countersign.member.content.Attachment.Named;
 import health.countersign.member.fhir.Binaries.Binary;
+import health.countersign.member.fhir.response.FhirAnswer;
+import health.countersign.member.fhir.write.BundleRun;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Future;

@@ -3,14 +3,18 @@ package health.countersign.member.fhir;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.Subset;
 import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.member.fhir.response.FhirAnswer;
+import health.countersign.member.fhir.search.PageRequest;
+import health.countersign.member.fhir.write.ChangeOutcomes;
+import health.countersign.member.fhir.write.FhirWriter;
 import health.countersign.member.http.CrossOrigin;
-import health.countersign.member.http.MemberApi.Way;
+import health.countersign.member.http.MemberApi.SubmissionPipeline;
 import health.countersign.member.http.ReadRecorder;
-import health.countersign.member.identity.Arrivals;
+import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.view.FindingTexts;
 import health.countersign.member.view.ProposalReport;
-import health.countersign.member.view.Sentences;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.HttpApi;
@@ -38,23 +42,23 @@ public final class FhirApi {
     private final BinaryApi binaries;
 
     /** What the endpoints lead to. */
-    public record Inside(
+    public record Dependencies(
             MemberIdentity self,
-            Work work,
-            Way way,
-            Arrivals arrivals,
+            StoreExecutor work,
+            SubmissionPipeline way,
+            ChangeWaiters arrivals,
             InstantSource clock,
-            Sentences sentences,
+            FindingTexts sentences,
             AttachmentFiles files) {}
 
-    public FhirApi(Inside inside, FhirSettings settings) {
+    public FhirApi(Dependencies inside, FhirSettings settings) {
         this.settings = settings;
-        Work work = inside.work();
+        StoreExecutor work = inside.work();
         this.requests = new FhirRequests(inside.self().id(), settings, inside.clock(), new Downloads(inside.files()));
         this.capabilities = new Capabilities(inside.self(), settings.validation());
         ReadRecorder recorder = new ReadRecorder(work, inside.clock());
         this.read = new FhirReadApi(inside.self(), work, requests, recorder);
-        Fates fates = new Fates(new ProposalReport(inside.self(), inside.sentences()));
+        ChangeOutcomes fates = new ChangeOutcomes(new ProposalReport(inside.self(), inside.sentences()));
         FhirWriter writer = new FhirWriter(inside.self(), work, inside.way(), inside.arrivals(), inside.clock(), fates);
         Uploads uploads = new Uploads(inside.self(), work, inside.files());
         AttachmentIntake attachments = new AttachmentIntake(work, inside.files(), uploads);
@@ -93,7 +97,8 @@ public final class FhirApi {
     public void mount(Router router) {
         async.mount(router);
         operations.mount(router);
-        NotSupported.mount(router, requests);
+        // After the operations that there are, and before the routes that would take these words for types and ids.
+        router.route("/fhir/*").handler(requests::refuseUnsupported);
         binaries.mount(router);
         read.mount(router);
         write.mount(router);

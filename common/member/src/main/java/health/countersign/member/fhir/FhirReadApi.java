@@ -1,12 +1,19 @@
 package health.countersign.member.fhir;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.member.fhir.plan.ResponseEntries;
+import health.countersign.member.fhir.response.FhirAnswer;
+import health.countersign.member.fhir.search.FhirReader;
+import health.countersign.member.fhir.search.Gap;
+import health.countersign.member.fhir.search.Horizon;
+import health.countersign.member.fhir.search.ReadAccess;
+import health.countersign.member.fhir.search.SearchQuery;
 import health.countersign.member.http.Gate;
 import health.countersign.member.http.ReadRecorder;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Resources;
-import health.countersign.member.store.Session;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.Resources;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Answer;
@@ -22,17 +29,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The endpoints for FHIR clients that read. Whatever tells of a patient is recorded first. */
-final class FhirReadApi {
+public final class FhirReadApi {
 
     /** How what is read here begins in the record of reads. */
     static final String FHIR = "fhir ";
 
     private final MemberIdentity self;
-    private final Work work;
+    private final StoreExecutor work;
     private final FhirRequests requests;
     private final ReadRecorder recorder;
 
-    FhirReadApi(MemberIdentity self, Work work, FhirRequests requests, ReadRecorder recorder) {
+    FhirReadApi(MemberIdentity self, StoreExecutor work, FhirRequests requests, ReadRecorder recorder) {
         this.self = self;
         this.work = work;
         this.requests = requests;
@@ -53,7 +60,7 @@ final class FhirReadApi {
 
     /** Answers with what the path of a request names. */
     Future<Void> answer(RoutingContext context, List<Map.Entry<String, String>> parameters) {
-        List<String> path = NotSupported.path(context.normalizedPath().substring("/fhir".length()));
+        List<String> path = SearchQuery.path(context.normalizedPath().substring("/fhir".length()));
         boolean searches = context.request().method().equals(HttpMethod.POST)
                 && path.get(1).equals("_search");
         ReadRequest request =
@@ -78,7 +85,7 @@ final class FhirReadApi {
     Future<ObjectNode> entry(Caller caller, String baseUrl, String url, Optional<String> purpose) {
         String[] parts = url.split("\\?", 2);
         ReadRequest request = ReadRequest.of(
-                NotSupported.path(parts[0]), SearchQuery.parameters(parts.length > 1 ? parts[1] : ""), false);
+                SearchQuery.path(parts[0]), SearchQuery.parameters(parts.length > 1 ? parts[1] : ""), false);
         ResponseEntries responses = new ResponseEntries(baseUrl);
         return read(caller, request, Horizon.of(self, false), baseUrl, purpose)
                 .map(result -> result.resource()
@@ -125,11 +132,12 @@ final class FhirReadApi {
     }
 
     /** For those who look at what they have just written. */
-    static FhirReader reader(Session session, Caller caller, Permission permission, String baseUrl) {
+    public static FhirReader reader(Session session, Caller caller, Permission permission, String baseUrl) {
         return reader(session, caller, permission, Horizon.ALL, baseUrl);
     }
 
-    static FhirReader reader(Session session, Caller caller, Permission permission, Horizon horizon, String baseUrl) {
+    public static FhirReader reader(
+            Session session, Caller caller, Permission permission, Horizon horizon, String baseUrl) {
         return new FhirReader(session, ReadAccess.of(new Resources(session), caller, permission), horizon, baseUrl);
     }
 }

@@ -2,9 +2,11 @@ package health.countersign.member.fhir;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.fhir.BundleRequest.Sender;
+import health.countersign.member.fhir.plan.BundleRequest.Sender;
+import health.countersign.member.fhir.response.FhirAnswer;
+import health.countersign.member.fhir.response.NotSupported;
+import health.countersign.member.fhir.search.SearchQuery;
 import health.countersign.member.http.Requests;
-import health.countersign.member.review.SectionTable;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.Bearer;
@@ -25,7 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What requests of FHIR clients say beside their resources. */
-final class FhirRequests {
+public final class FhirRequests {
     private static final String PATH = "/fhir";
 
     private final OrganizationId self;
@@ -41,7 +43,7 @@ final class FhirRequests {
     }
 
     /** A caller of this organization itself, who takes JSON. */
-    Caller caller(RoutingContext context) {
+    public Caller caller(RoutingContext context) {
         Caller caller = callerOfAnyFormat(context);
         requireJsonAccepted(context.request());
         return caller;
@@ -110,19 +112,20 @@ final class FhirRequests {
     /** The type in the path. */
     static String type(RoutingContext context) {
         String type = context.pathParam("type");
-        requireSupported(type);
+        NotSupported.requireSupported(type);
         return type;
     }
 
-    static void requireSupported(String type) {
-        if (!SectionTable.r4().supports(type)) {
-            throw Problem.of(
-                            404,
-                            "type-unsupported",
-                            "Resource type not supported",
-                            "This server does not support this resource type. See /fhir/metadata.")
-                    .exception();
+    /** Answers what asks for a part of FHIR that is not here, and passes on the rest. */
+    void refuseUnsupported(RoutingContext context) {
+        List<String> path = SearchQuery.path(context.normalizedPath().substring("/fhir".length()));
+        Optional<Problem> problem = NotSupported.of(context.request().method().name(), path);
+        if (problem.isEmpty()) {
+            context.next();
+            return;
         }
+        caller(context);
+        FhirAnswer.of(problem.get()).send(context);
     }
 
     /** The address with which links begin, without a slash at its end. */
@@ -175,9 +178,9 @@ final class FhirRequests {
         return prefers(context, "handling=lenient");
     }
 
-    static boolean prefers(RoutingContext context, String wish) {
+    static boolean prefers(RoutingContext context, String preference) {
         return context.request().headers().getAll("prefer").stream()
                 .anyMatch(
-                        value -> value.replace(" ", "").toLowerCase(Locale.ROOT).contains(wish));
+                        value -> value.replace(" ", "").toLowerCase(Locale.ROOT).contains(preference));
     }
 }

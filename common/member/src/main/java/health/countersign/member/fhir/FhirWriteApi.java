@@ -4,13 +4,25 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.member.fhir.BundleRequest.Entry;
-import health.countersign.member.fhir.BundleRequest.Kind;
-import health.countersign.member.fhir.BundleRequest.Sender;
-import health.countersign.member.fhir.BundleRun.JoinedException;
+import health.countersign.member.fhir.plan.BundlePlan;
+import health.countersign.member.fhir.plan.BundlePlanner;
+import health.countersign.member.fhir.plan.BundleRequest;
+import health.countersign.member.fhir.plan.BundleRequest.Entry;
+import health.countersign.member.fhir.plan.BundleRequest.Kind;
+import health.countersign.member.fhir.plan.BundleRequest.Sender;
+import health.countersign.member.fhir.plan.ConditionalWrite;
+import health.countersign.member.fhir.plan.Patches;
+import health.countersign.member.fhir.plan.Placement;
+import health.countersign.member.fhir.plan.ResponseEntries;
+import health.countersign.member.fhir.response.BundleWriter;
+import health.countersign.member.fhir.response.FhirAnswer;
+import health.countersign.member.fhir.write.BundleRun;
+import health.countersign.member.fhir.write.BundleRun.JoinedException;
+import health.countersign.member.fhir.write.FhirWriter;
+import health.countersign.member.fhir.write.RequestKey;
 import health.countersign.member.http.ReadRecorder;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Once.Made;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.proposal.Once.Made;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Future;
@@ -36,7 +48,7 @@ final class FhirWriteApi {
     /** How often a request is planned that others are ahead of. */
     private static final int ATTEMPTS = 5;
 
-    private final Work work;
+    private final StoreExecutor work;
     private final FhirRequests requests;
     private final FhirWriter writer;
     private final FhirReadApi reads;
@@ -45,7 +57,7 @@ final class FhirWriteApi {
     private final InstantSource clock;
     private final AttachmentIntake attachments;
 
-    FhirWriteApi(Work work, FhirRequests requests, FhirWriter writer, FhirReadApi reads, Tools tools) {
+    FhirWriteApi(StoreExecutor work, FhirRequests requests, FhirWriter writer, FhirReadApi reads, Tools tools) {
         this.work = work;
         this.requests = requests;
         this.writer = writer;
@@ -69,7 +81,7 @@ final class FhirWriteApi {
             write(context, () -> BundleRequest.read(sender, body.get()));
         });
         router.post("/fhir/:type")
-                .handler(context -> single(context, "", Conditional.search(context.request()), Optional.empty()));
+                .handler(context -> single(context, "", ConditionalWrite.search(context.request()), Optional.empty()));
         for (HttpMethod method : List.of(HttpMethod.PUT, HttpMethod.PATCH)) {
             router.route(method, "/fhir/:type")
                     .handler(context ->
@@ -127,7 +139,7 @@ final class FhirWriteApi {
 
     /** What was made of the same request, if that came before and has no answer yet. */
     private Future<Optional<List<Placement>>> decided(BundleRequest bundle) {
-        return writer.made(Claim.request(bundle.sender().caller(), bundle.text()))
+        return writer.made(RequestKey.request(bundle.sender().caller(), bundle.text()))
                 .compose(made -> work.compute(() ->
                         made.map(Made::answer).filter(note -> note.length() > 0).map(Placement::read)));
     }
@@ -150,7 +162,7 @@ final class FhirWriteApi {
 
     /** By a plan that is new, or that was made when the same request came before. */
     private Future<Done> written(BundleRequest bundle, int attempts) {
-        return writer.made(Claim.request(bundle.sender().caller(), bundle.text()))
+        return writer.made(RequestKey.request(bundle.sender().caller(), bundle.text()))
                 .compose(made -> work.read(session -> {
                     BundlePlanner planner = new BundlePlanner(session, bundle, writer::writes);
                     BundlePlan plan = made.map(Made::answer)

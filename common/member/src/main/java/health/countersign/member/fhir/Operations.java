@@ -5,8 +5,13 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.MalformedException;
 import health.countersign.fhir.StructureCheck;
-import health.countersign.member.identity.Work;
-import health.countersign.member.review.FhirJson;
+import health.countersign.member.fhir.response.FhirAnswer;
+import health.countersign.member.fhir.response.Issue;
+import health.countersign.member.fhir.response.NotSupported;
+import health.countersign.member.fhir.response.OutcomeForm;
+import health.countersign.member.fhir.search.SearchQuery;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.submit.JsonSlices;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
@@ -26,12 +31,12 @@ final class Operations {
     private static final String TYPE = "resourceType";
     private static final String DEFINITIONS = "http://hl7.org/fhir/StructureDefinition/";
 
-    private final Work work;
+    private final StoreExecutor work;
     private final FhirRequests requests;
     private final FhirReadApi reads;
     private final BaseCheck check;
 
-    Operations(Work work, FhirRequests requests, FhirReadApi reads, BaseCheck check) {
+    Operations(StoreExecutor work, FhirRequests requests, FhirReadApi reads, BaseCheck check) {
         this.work = work;
         this.requests = requests;
         this.reads = reads;

@@ -6,7 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.Subset;
 import health.countersign.fhir.search.DateCondition;
 import health.countersign.fhir.search.SearchException;
-import health.countersign.member.review.FhirJson;
+import health.countersign.member.fhir.response.NotSupported;
+import health.countersign.member.fhir.response.Rendered;
+import health.countersign.member.fhir.search.FhirReader;
+import health.countersign.member.fhir.search.PageRequest;
+import health.countersign.member.fhir.search.SearchQuery;
+import health.countersign.member.review.resource.FhirJson;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Problems;
 import java.nio.charset.StandardCharsets;
@@ -55,13 +60,13 @@ record ReadRequest(String path, Permission permission, Function<FhirReader, Resu
                     text, Permission.SEARCH, everything(path.get(1), parameters).andThen(Result::of));
         }
         if (path.size() == 3 && path.get(2).equals("$meta")) {
-            FhirRequests.requireSupported(type);
+            NotSupported.requireSupported(type);
             return new ReadRequest(text, Permission.READ, reader -> meta(reader, reader.read(type, path.get(1))));
         }
         NotSupported.of("GET", path).ifPresent(problem -> {
             throw problem.exception();
         });
-        FhirRequests.requireSupported(type);
+        NotSupported.requireSupported(type);
         if (path.size() == 1) {
             SearchQuery query = new SearchQuery.Reader(type, lenient).read(parameters);
             return new ReadRequest(text, Permission.SEARCH, reader -> Result.of(reader.search(query)));

@@ -8,8 +8,8 @@ import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.content.Attachment;
 import health.countersign.member.fhir.Binaries.Binary;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.LooseFiles;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.entry.LooseFiles;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirAccess;
 import health.countersign.platform.auth.Permission;
@@ -24,10 +24,10 @@ import java.util.Optional;
 /** Takes in what clients send as a Binary. It is on no card until an entry names it in an attachment's {@code url}. */
 final class Uploads {
     private final MemberIdentity self;
-    private final Work work;
+    private final StoreExecutor work;
     private final AttachmentFiles files;
 
-    Uploads(MemberIdentity self, Work work, AttachmentFiles files) {
+    Uploads(MemberIdentity self, StoreExecutor work, AttachmentFiles files) {
         this.self = self;
         this.work = work;
         this.files = files;

@@ -12,10 +12,10 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.AmendmentForm;
 import health.countersign.ledger.Ballot;
 import health.countersign.ledger.Tally;
-import health.countersign.member.amend.AmendmentDesk;
+import health.countersign.member.amend.AmendmentHandler;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Session;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
 import health.countersign.member.view.ProposalReport;
 import health.countersign.member.view.StatusReport;
 import health.countersign.member.view.StrandedCards;
@@ -39,14 +39,14 @@ final class AmendmentApi {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final MemberIdentity self;
-    private final Work work;
-    private final AmendmentDesk desk;
+    private final StoreExecutor work;
+    private final AmendmentHandler desk;
     private final Certificates certificates;
     private final InstantSource clock;
     private final ProposalReport proposals;
     private final ReadRecorder recorder;
 
-    AmendmentApi(MemberApi.Inside inside, ReadRecorder recorder) {
+    AmendmentApi(MemberApi.Dependencies inside, ReadRecorder recorder) {
         this.self = inside.self();
         this.work = inside.work();
         this.desk = inside.amendments();

@@ -4,8 +4,8 @@ import health.countersign.domain.Digest;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Attachments;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.entry.Attachments;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.Problems;
 import io.vertx.core.Future;
@@ -17,10 +17,10 @@ import io.vertx.ext.web.RoutingContext;
 /** Where other readers fetch the encrypted file of an attachment. Its name and its key stand in the entry. */
 final class AttachmentApi {
     private final MemberIdentity self;
-    private final Work work;
+    private final StoreExecutor work;
     private final AttachmentFiles files;
 
-    AttachmentApi(MemberIdentity self, Work work, AttachmentFiles files) {
+    AttachmentApi(MemberIdentity self, StoreExecutor work, AttachmentFiles files) {
         this.self = self;
         this.work = work;
         this.files = files;

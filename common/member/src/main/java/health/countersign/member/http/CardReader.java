@@ -2,8 +2,8 @@ package health.countersign.member.http;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.store.JoinedCards;
-import health.countersign.member.store.Session;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.JoinedCards;
 import health.countersign.member.view.CardReport;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirAccess;

@@ -7,14 +7,14 @@ import health.countersign.domain.Citation;
 import health.countersign.domain.LeafField;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.member.identity.Arrivals;
+import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
-import health.countersign.member.review.FhirReference;
-import health.countersign.member.store.Entries.Stored;
-import health.countersign.member.store.Reads;
-import health.countersign.member.store.Session;
-import health.countersign.member.view.CitationOffice;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.review.resource.FhirReference;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.Entries.Stored;
+import health.countersign.member.store.reads.Reads;
+import health.countersign.member.view.CitationService;
 import health.countersign.member.view.CitedContents;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
@@ -40,13 +40,18 @@ final class CitationApi {
     private static final String CLAIM = "claim";
 
     private final MemberIdentity self;
-    private final Work work;
-    private final Arrivals arrivals;
+    private final StoreExecutor work;
+    private final ChangeWaiters arrivals;
     private final InstantSource clock;
     private final ReadRecorder recorder;
     private final CitedContents contents = new CitedContents();
 
-    CitationApi(MemberIdentity self, Work work, Arrivals arrivals, InstantSource clock, ReadRecorder recorder) {
+    CitationApi(
+            MemberIdentity self,
+            StoreExecutor work,
+            ChangeWaiters arrivals,
+            InstantSource clock,
+            ReadRecorder recorder) {
         this.self = self;
         this.work = work;
         this.arrivals = arrivals;
@@ -71,7 +76,7 @@ final class CitationApi {
                 caller,
                 card,
                 change.hex(),
-                session -> new CitationOffice(self, session, contents)
+                session -> new CitationService(self, session, contents)
                         .cite(card, caller.organization(), change, entry, fields));
     }
 
@@ -90,7 +95,7 @@ final class CitationApi {
                 caller,
                 card,
                 reference.text(),
-                session -> new CitationOffice(self, session, contents)
+                session -> new CitationService(self, session, contents)
                         .cite(card, caller.organization(), reference, fields));
     }
 
@@ -99,7 +104,7 @@ final class CitationApi {
         Optional<FhirReference> visit = Requests.visit(context);
         Function<Session, Given> giving = session -> {
             Optional<Stored> billed = visit.map(
-                    named -> new CitationOffice(self, session, contents).find(card, caller.organization(), named));
+                    named -> new CitationService(self, session, contents).find(card, caller.organization(), named));
             return new Given(office.apply(session), billed.map(Stored::name));
         };
         Optional<String> reason = Requests.reason(context)

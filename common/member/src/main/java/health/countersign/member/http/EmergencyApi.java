@@ -8,11 +8,11 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.member.emergency.Emergency;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.review.Permit;
-import health.countersign.member.store.Cards;
-import health.countersign.member.store.JoinedCards;
-import health.countersign.member.store.Repeats;
-import health.countersign.member.store.Session;
+import health.countersign.member.review.resource.Permit;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.JoinedCards;
+import health.countersign.member.store.ledger.Cards;
+import health.countersign.member.store.proposal.Repeats;
 import health.countersign.member.submit.Entitlement;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
@@ -36,10 +36,10 @@ final class EmergencyApi {
     private static final int LONGEST_REASON = 190;
 
     private final MemberIdentity self;
-    private final MemberApi.Inside inside;
+    private final MemberApi.Dependencies inside;
     private final ReadRecorder recorder;
 
-    EmergencyApi(MemberApi.Inside inside, ReadRecorder recorder) {
+    EmergencyApi(MemberApi.Dependencies inside, ReadRecorder recorder) {
         this.self = inside.self();
         this.inside = inside;
         this.recorder = recorder;

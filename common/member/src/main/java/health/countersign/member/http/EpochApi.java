@@ -8,11 +8,11 @@ import health.countersign.domain.Event.BatchDrafted;
 import health.countersign.domain.Fields;
 import health.countersign.domain.Seal;
 import health.countersign.domain.Signature;
-import health.countersign.member.amend.AmendmentDesk;
+import health.countersign.member.amend.AmendmentHandler;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Amendments;
-import health.countersign.member.store.Session;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.Amendments;
 import health.countersign.platform.http.JsonBody;
 import health.countersign.platform.http.Problem;
 import io.vertx.ext.web.Router;
@@ -23,10 +23,10 @@ import java.util.stream.IntStream;
 /** The endpoints with which an organization seals epochs with its recovery key, which no service has. */
 final class EpochApi {
     private final MemberIdentity self;
-    private final Work work;
-    private final AmendmentDesk desk;
+    private final StoreExecutor work;
+    private final AmendmentHandler desk;
 
-    EpochApi(MemberIdentity self, Work work, AmendmentDesk desk) {
+    EpochApi(MemberIdentity self, StoreExecutor work, AmendmentHandler desk) {
         this.self = self;
         this.work = work;
         this.desk = desk;

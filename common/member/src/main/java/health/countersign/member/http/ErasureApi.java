@@ -8,8 +8,8 @@ import health.countersign.domain.Fields;
 import health.countersign.domain.Section;
 import health.countersign.member.erase.ErasureWords;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.Session;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.view.ProposalReport;
 import health.countersign.member.view.ProposalReport.Report;
 import health.countersign.platform.auth.Caller;
@@ -29,11 +29,11 @@ import java.util.Optional;
 final class ErasureApi {
 
     private final MemberIdentity self;
-    private final MemberApi.Inside inside;
+    private final MemberApi.Dependencies inside;
     private final ProposalReport reports;
     private final ReadRecorder recorder;
 
-    ErasureApi(MemberApi.Inside inside, ReadRecorder recorder) {
+    ErasureApi(MemberApi.Dependencies inside, ReadRecorder recorder) {
         this.self = inside.self();
         this.inside = inside;
         this.reports = new ProposalReport(self, inside.sentences());

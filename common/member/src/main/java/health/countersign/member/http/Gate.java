@@ -5,7 +5,10 @@ import health.countersign.platform.http.Problem;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
 
-/** Lets requests pass when the view can be asked: until it has read what there is, it would say that there is none. */
+/**
+ * Lets requests pass when the read model can be asked: until it has read what there is, it would say that there is
+ * none.
+ */
 public final class Gate implements Handler<RoutingContext> {
     private static final String BEHIND = Gate.class.getName();
 

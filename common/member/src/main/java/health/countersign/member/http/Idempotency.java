@@ -3,12 +3,12 @@ package health.countersign.member.http;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Digest;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Once;
-import health.countersign.member.store.Once.Made;
-import health.countersign.member.store.Once.MadeException;
-import health.countersign.member.store.Outbox;
-import health.countersign.member.store.Session;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.proposal.Once;
+import health.countersign.member.store.proposal.Once.Made;
+import health.countersign.member.store.proposal.Once.MadeException;
+import health.countersign.member.store.proposal.Outbox;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.JsonBody;
@@ -33,10 +33,10 @@ import java.util.regex.Pattern;
 final class Idempotency {
     private static final Pattern SHAPE = Pattern.compile("[\\x21-\\x7e]{1,255}");
 
-    private final Work work;
+    private final StoreExecutor work;
     private final InstantSource clock;
 
-    Idempotency(Work work, InstantSource clock) {
+    Idempotency(StoreExecutor work, InstantSource clock) {
         this.work = work;
         this.clock = clock;
     }

@@ -2,17 +2,17 @@ package health.countersign.member.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.ledger.Ledger;
-import health.countersign.member.amend.AmendmentDesk;
+import health.countersign.member.amend.AmendmentHandler;
 import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.cite.ClaimCitations;
 import health.countersign.member.emergency.EmergencyElsewhere;
-import health.countersign.member.identity.Arrivals;
+import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
+import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.reads.ReadsElsewhere;
 import health.countersign.member.submit.Submitter;
+import health.countersign.member.view.FindingTexts;
 import health.countersign.member.view.ProposalReport;
-import health.countersign.member.view.Sentences;
 import health.countersign.platform.http.ApiDocument;
 import health.countersign.platform.http.ApiPage;
 import io.vertx.ext.web.Router;
@@ -37,28 +37,28 @@ public final class MemberApi {
     private final AttachmentApi attachments;
 
     /** What submissions go through. */
-    public record Way(ClaimCitations citations, Submitter submitter) {}
+    public record SubmissionPipeline(ClaimCitations citations, Submitter submitter) {}
 
     /** What the services of other organizations are asked. */
     public record Elsewhere(ReadsElsewhere reads, EmergencyElsewhere emergencies) {}
 
     /** What the endpoints lead to. */
-    public record Inside(
+    public record Dependencies(
             MemberIdentity self,
-            Work work,
-            Way way,
+            StoreExecutor work,
+            SubmissionPipeline way,
             Elsewhere elsewhere,
-            Arrivals arrivals,
+            ChangeWaiters arrivals,
             Ledger ledger,
             InstantSource clock,
-            Sentences sentences,
-            AmendmentDesk amendments,
+            FindingTexts sentences,
+            AmendmentHandler amendments,
             Certificates certificates,
             AttachmentFiles files) {}
 
-    public MemberApi(Inside inside) {
+    public MemberApi(Dependencies inside) {
         MemberIdentity self = inside.self();
-        Work work = inside.work();
+        StoreExecutor work = inside.work();
         InstantSource clock = inside.clock();
         ReadRecorder recorder = new ReadRecorder(work, clock);
         this.submit = new SubmitApi(self, work, inside.way(), new Idempotency(work, clock), recorder);

@@ -3,12 +3,12 @@ package health.countersign.member.http;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
+import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.reads.NamelessReads;
 import health.countersign.member.reads.ReadsElsewhere;
-import health.countersign.member.store.CardReaders;
-import health.countersign.member.store.EarlierReads;
-import health.countersign.member.store.Session;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.CardReaders;
+import health.countersign.member.store.reads.EarlierReads;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.Bearer;
@@ -30,11 +30,11 @@ final class NamelessReadsApi {
     private static final Logger LOG = LoggerFactory.getLogger(NamelessReadsApi.class);
 
     private final MemberIdentity self;
-    private final Work work;
+    private final StoreExecutor work;
     private final ReadsElsewhere elsewhere;
     private final ReadRecorder recorder;
 
-    NamelessReadsApi(MemberIdentity self, Work work, ReadsElsewhere elsewhere, ReadRecorder recorder) {
+    NamelessReadsApi(MemberIdentity self, StoreExecutor work, ReadsElsewhere elsewhere, ReadRecorder recorder) {
         this.self = self;
         this.work = work;
         this.elsewhere = elsewhere;

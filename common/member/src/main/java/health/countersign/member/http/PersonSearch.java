@@ -1,6 +1,6 @@
 package health.countersign.member.http;
 
-import health.countersign.member.store.PatientKey;
+import health.countersign.member.store.entry.PatientKey;
 import health.countersign.platform.http.Problems;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URLEncoder;

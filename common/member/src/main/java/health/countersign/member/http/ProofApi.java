@@ -9,8 +9,8 @@ import health.countersign.domain.ChangeId;
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.Transaction;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Session;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
 import health.countersign.member.view.Proofs;
 import health.countersign.member.view.Proofs.Opened;
 import health.countersign.member.view.Proofs.Page;
@@ -30,11 +30,11 @@ import java.util.function.Function;
  */
 final class ProofApi {
     private final MemberIdentity self;
-    private final Work work;
+    private final StoreExecutor work;
     private final LedgerPages ledger;
     private final ReadRecorder recorder;
 
-    ProofApi(MemberIdentity self, Work work, Ledger ledger, ReadRecorder recorder) {
+    ProofApi(MemberIdentity self, StoreExecutor work, Ledger ledger, ReadRecorder recorder) {
         this.self = self;
         this.work = work;
         this.ledger = new LedgerPages(ledger);

@@ -9,17 +9,17 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
 import health.countersign.member.cite.UnclaimedCitations;
-import health.countersign.member.identity.Arrivals;
+import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.EarlierReads;
-import health.countersign.member.store.MissingContents;
-import health.countersign.member.store.Reads;
-import health.countersign.member.store.Session;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.MissingContents;
+import health.countersign.member.store.reads.EarlierReads;
+import health.countersign.member.store.reads.Reads;
 import health.countersign.member.view.CardReport;
+import health.countersign.member.view.FindingTexts;
 import health.countersign.member.view.ProposalReport;
 import health.countersign.member.view.ProposalReport.Report;
-import health.countersign.member.view.Sentences;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.Problems;
@@ -39,20 +39,20 @@ final class ReadApi {
     private static final JsonMapper JSON = new JsonMapper();
 
     private final MemberIdentity self;
-    private final Work work;
-    private final Arrivals arrivals;
+    private final StoreExecutor work;
+    private final ChangeWaiters arrivals;
     private final InstantSource clock;
-    private final Sentences sentences;
+    private final FindingTexts sentences;
     private final ProposalReport proposals;
     private final CardReport cards;
     private final ReadRecorder recorder;
 
     ReadApi(
             MemberIdentity self,
-            Work work,
-            Arrivals arrivals,
+            StoreExecutor work,
+            ChangeWaiters arrivals,
             InstantSource clock,
-            Sentences sentences,
+            FindingTexts sentences,
             ReadRecorder recorder) {
         this.self = self;
         this.work = work;
@@ -198,7 +198,7 @@ final class ReadApi {
                 .onFailure(context::fail);
     }
 
-    /** A replica of the first version may still record in the view. */
+    /** A replica of the first version may still record in the read model. */
     private static Void takeOver(Session session, CardId card) {
         new EarlierReads(session).takeOver(card);
         return null;

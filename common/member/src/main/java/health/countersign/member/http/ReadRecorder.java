@@ -1,9 +1,9 @@
 package health.countersign.member.http;
 
 import health.countersign.domain.CardId;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Reads;
-import health.countersign.member.store.Reads.Reading;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.reads.Reads;
+import health.countersign.member.store.reads.Reads.Reading;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.PassingFailure;
 import health.countersign.platform.http.Purpose;
@@ -33,11 +33,11 @@ public final class ReadRecorder {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadRecorder.class);
 
-    private final Work work;
+    private final StoreExecutor work;
     private final InstantSource clock;
     private int late;
 
-    public ReadRecorder(Work work, InstantSource clock) {
+    public ReadRecorder(StoreExecutor work, InstantSource clock) {
         this.work = work;
         this.clock = clock;
     }

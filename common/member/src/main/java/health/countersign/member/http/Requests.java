@@ -4,7 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.LeafField;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.review.FhirReference;
+import health.countersign.member.review.resource.FhirReference;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.Problems;

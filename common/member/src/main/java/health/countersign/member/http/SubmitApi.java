@@ -3,12 +3,12 @@ package health.countersign.member.http;
 import health.countersign.domain.CardId;
 import health.countersign.domain.MalformedException;
 import health.countersign.member.cite.ClaimCitations;
-import health.countersign.member.http.MemberApi.Way;
+import health.countersign.member.http.MemberApi.SubmissionPipeline;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Outbox.Parcel;
-import health.countersign.member.store.Repeats;
-import health.countersign.member.store.Session;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.proposal.Outbox.OutboxRecord;
+import health.countersign.member.store.proposal.Repeats;
 import health.countersign.member.submit.HandoverReader;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.SubmissionReader;
@@ -32,13 +32,18 @@ import java.util.function.Function;
  */
 final class SubmitApi {
     private final MemberIdentity self;
-    private final Work work;
+    private final StoreExecutor work;
     private final ClaimCitations citations;
     private final Submitter submitter;
     private final Idempotency idempotency;
     private final ReadRecorder recorder;
 
-    SubmitApi(MemberIdentity self, Work work, Way way, Idempotency idempotency, ReadRecorder recorder) {
+    SubmitApi(
+            MemberIdentity self,
+            StoreExecutor work,
+            SubmissionPipeline way,
+            Idempotency idempotency,
+            ReadRecorder recorder) {
         this.self = self;
         this.work = work;
         this.citations = way.citations();
@@ -65,10 +70,10 @@ final class SubmitApi {
 
     private void handOver(RoutingContext context) {
         CardId card = Requests.card(context);
-        submit(context, body -> new Wish(HandoverReader.read(self, card, body), true));
+        submit(context, body -> new ChangeRequest(HandoverReader.read(self, card, body), true));
     }
 
-    private void submit(RoutingContext context, Function<byte[], Wish> reader) {
+    private void submit(RoutingContext context, Function<byte[], ChangeRequest> reader) {
         Caller caller = Requests.own(context, Scopes.WRITE, self.id());
         JsonBody.requireJson(context);
         idempotency
@@ -78,20 +83,21 @@ final class SubmitApi {
     }
 
     private Future<Answer> submit(
-            RoutingContext context, Caller caller, Function<byte[], Wish> reader, Idempotency.Keeper keeper) {
+            RoutingContext context, Caller caller, Function<byte[], ChangeRequest> reader, Idempotency.Keeper keeper) {
         byte[] body = JsonBody.bytes(context);
-        BiConsumer<Session, Parcel> also = (session, parcel) -> keeper.keep(session, parcel.change(), accepted(parcel));
+        BiConsumer<Session, OutboxRecord> also =
+                (session, parcel) -> keeper.keep(session, parcel.change(), accepted(parcel));
         Optional<String> purpose = Purpose.of(context.request());
         return work.compute(() -> reader.apply(body))
-                .compose(wish -> citations
-                        .complete(wish.submission(), purpose)
-                        .compose(whole -> submitter.submit(whole, also.andThen(wish::keep)))
-                        .recover(failure -> told(caller, wish.submission().card(), purpose, failure)))
+                .compose(request -> citations
+                        .complete(request.submission(), purpose)
+                        .compose(whole -> submitter.submit(whole, also.andThen(request::keep)))
+                        .recover(failure -> told(caller, request.submission().card(), purpose, failure)))
                 .map(SubmitApi::accepted);
     }
 
     /** Whoever learns from a refusal what others wrote leaves a trace. */
-    private Future<Parcel> told(Caller caller, CardId card, Optional<String> purpose, Throwable failure) {
+    private Future<OutboxRecord> told(Caller caller, CardId card, Optional<String> purpose, Throwable failure) {
         boolean told =
                 failure instanceof ProblemException known && known.problem().status() == 409;
         Future<Void> recorded =
@@ -100,24 +106,24 @@ final class SubmitApi {
     }
 
     /** A submission, and whether it is proposed again for as long as nobody decides it. */
-    private record Wish(Submission submission, boolean repeat) {
-        void keep(Session session, Parcel parcel) {
+    private record ChangeRequest(Submission submission, boolean repeat) {
+        void keep(Session session, OutboxRecord parcel) {
             if (repeat) {
                 new Repeats(session).add(parcel.change(), submission.deadline());
             }
         }
     }
 
-    private static Wish read(byte[] body, Function<SubmissionReader, Submission> submission) {
+    private static ChangeRequest read(byte[] body, Function<SubmissionReader, Submission> submission) {
         try {
             SubmissionReader reader = SubmissionReader.of(body);
-            return new Wish(submission.apply(reader), reader.repeat());
+            return new ChangeRequest(submission.apply(reader), reader.repeat());
         } catch (IllegalArgumentException e) {
             throw new MalformedException("", "a value is malformed");
         }
     }
 
-    static Answer accepted(Parcel parcel) {
+    static Answer accepted(OutboxRecord parcel) {
         String location = "/v1/proposals/" + parcel.change().hex();
         JsonObject body = new JsonObject()
                 .put("change", parcel.change().hex())

@@ -1,7 +1,7 @@
 package health.countersign.member.http;
 
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
+import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.view.ProposalReport;
 import health.countersign.member.view.Trace;
 import health.countersign.platform.auth.Caller;
@@ -17,11 +17,11 @@ final class TraceApi {
     private static final int LONGEST = 500;
 
     private final MemberIdentity self;
-    private final Work work;
+    private final StoreExecutor work;
     private final Trace trace;
     private final ReadRecorder recorder;
 
-    TraceApi(MemberIdentity self, Work work, ProposalReport reports, ReadRecorder recorder) {
+    TraceApi(MemberIdentity self, StoreExecutor work, ProposalReport reports, ReadRecorder recorder) {
         this.self = self;
         this.work = work;
         this.trace = new Trace(self, reports);

@@ -9,8 +9,8 @@ import health.countersign.member.cite.Visit;
 import health.countersign.member.cite.VisitQuery;
 import health.countersign.member.cite.VisitSearch;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Session;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.Bearer;
@@ -25,7 +25,7 @@ import java.util.Optional;
  * {@code GET /v1/cards/{card}/visits}: which visit a bill is for. A service that reads no care asks those that do, for
  * its own callers. Each question is recorded like a citation, whatever its answer.
  */
-record VisitApi(MemberIdentity self, Work work, ClaimCitations others, ReadRecorder recorder) {
+record VisitApi(MemberIdentity self, StoreExecutor work, ClaimCitations others, ReadRecorder recorder) {
     void mount(Router router) {
         router.get("/v1/cards/:card/visits").handler(this::find);
     }

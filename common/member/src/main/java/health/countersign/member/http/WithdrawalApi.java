@@ -1,13 +1,13 @@
 package health.countersign.member.http;
 
 import health.countersign.domain.ChangeId;
-import health.countersign.member.identity.Arrivals;
+import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Changes;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.StoredProposal;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.StoredProposal;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
@@ -28,18 +28,18 @@ final class WithdrawalApi {
     private static final long USUAL_WAIT_MILLIS = 10_000;
 
     private final MemberIdentity self;
-    private final Work work;
+    private final StoreExecutor work;
     private final Submitter submitter;
-    private final Arrivals arrivals;
+    private final ChangeWaiters arrivals;
     private final InstantSource clock;
 
     private final ReadRecorder recorder;
 
     WithdrawalApi(
             MemberIdentity self,
-            Work work,
+            StoreExecutor work,
             Submitter submitter,
-            Arrivals arrivals,
+            ChangeWaiters arrivals,
             InstantSource clock,
             ReadRecorder recorder) {
         this.self = self;

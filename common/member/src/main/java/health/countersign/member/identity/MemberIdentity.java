@@ -18,11 +18,11 @@ import health.countersign.ledger.Rules;
 import health.countersign.ledger.Verifier;
 import health.countersign.member.keys.KeyRing;
 import health.countersign.member.keys.OrganizationKeys;
-import health.countersign.member.store.Amendments;
-import health.countersign.member.store.Cards;
 import health.countersign.member.store.Erasures;
-import health.countersign.member.store.PartialCards;
-import health.countersign.member.store.Session;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.Amendments;
+import health.countersign.member.store.ledger.Cards;
+import health.countersign.member.store.ledger.PartialCards;
 import java.util.Optional;
 
 /** Which organization this is, what it signs with, and by which version of the consortium it judges. */

@@ -1,7 +1,7 @@
 package health.countersign.member.reads;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.store.Reads.Reading;
+import health.countersign.member.store.reads.Reads.Reading;
 import health.countersign.platform.http.Purpose;
 import java.util.Optional;
 

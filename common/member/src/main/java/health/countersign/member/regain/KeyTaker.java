@@ -11,22 +11,22 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
-import health.countersign.member.answer.EntryFill;
-import health.countersign.member.answer.Heritage;
 import health.countersign.member.answer.Reviewer;
+import health.countersign.member.card.EntryFill;
+import health.countersign.member.card.Heritage;
 import health.countersign.member.content.Content;
 import health.countersign.member.content.ContentCipher;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.SectionKeys;
 import health.countersign.member.keys.WrappingKey;
-import health.countersign.member.store.Changes;
-import health.countersign.member.store.ContentState;
-import health.countersign.member.store.MissingContents;
-import health.countersign.member.store.ProposalState;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.SectionKeyTable;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.StoredProposal;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.ledger.MissingContents;
+import health.countersign.member.store.ledger.SectionKeyTable;
+import health.countersign.member.store.proposal.ContentState;
+import health.countersign.member.store.proposal.ProposalState;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.StoredProposal;
 import health.countersign.platform.log.Recorded;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -148,7 +148,7 @@ final class KeyTaker {
             return;
         }
         new SectionKeyTable(session)
-                .add(place.card(), place.section(), new SectionKeyTable.Brought(start.id(), keys.get()));
+                .add(place.card(), place.section(), new SectionKeyTable.SectionKeyRow(start.id(), keys.get()));
         taken.places().add(place);
         new Proposals(session)
                 .waiting(place.card(), place.section())

@@ -1,6 +1,7 @@
 package health.countersign.member.review;
 
 import health.countersign.domain.Section;
+import health.countersign.member.review.resource.FhirReference;
 import java.util.Optional;
 import java.util.stream.Stream;
 

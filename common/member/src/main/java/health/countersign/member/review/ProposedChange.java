@@ -4,6 +4,8 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.member.review.resource.CitedEntry;
+import health.countersign.member.review.resource.FhirReference;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +51,7 @@ public record ProposedChange(
     }
 
     /** The other entries of the same type that still stand, as they will be after this change. */
-    Stream<CardEntry> standingBeside(CardEntry entry, CardState card) {
+    public Stream<CardEntry> standingBeside(CardEntry entry, CardState card) {
         Set<String> replaced = entries.stream().map(CardEntry::name).collect(Collectors.toSet());
         return Stream.concat(
                         card.entries(entry.type()).filter(other -> !replaced.contains(other.name())), entries.stream())

@@ -1,6 +1,7 @@
 package health.countersign.member.review;
 
 import health.countersign.domain.Finding;
+import health.countersign.member.review.resource.Pointers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 

@@ -1,5 +1,6 @@
 package health.countersign.member.review;
 
+import health.countersign.member.review.resource.SectionTable;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package health.countersign.member.review;
 
 import static health.countersign.member.review.ReviewRule.perEntry;
 
+import health.countersign.member.review.resource.SectionTable;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

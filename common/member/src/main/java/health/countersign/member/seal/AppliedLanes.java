@@ -5,8 +5,8 @@ import health.countersign.domain.LaneState;
 import health.countersign.domain.Proposal;
 import health.countersign.ledger.Draft;
 import health.countersign.ledger.Transaction;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Session;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.List;
@@ -16,10 +16,10 @@ import java.util.stream.IntStream;
 
 /** The lanes as this organization has applied them: by them it seals, and by them it judges what the ledger brings. */
 public final class AppliedLanes {
-    private final Work work;
+    private final StoreExecutor work;
     private final List<AppliedLane> lanes;
 
-    public AppliedLanes(Work work, int lanes) {
+    public AppliedLanes(StoreExecutor work, int lanes) {
         this.work = work;
         this.lanes = IntStream.range(0, lanes).mapToObj(AppliedLane::new).toList();
     }

@@ -1,6 +1,17 @@
 package health.countersign.member.store;
 
 import health.countersign.domain.CardId;
+import health.countersign.member.store.engine.Engine;
+import health.countersign.member.store.engine.PostgresEngine;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.engine.SqliteEngine;
+import health.countersign.member.store.engine.StoreAwayException;
+import health.countersign.member.store.engine.StoreException;
+import health.countersign.member.store.engine.StoreSettings;
+import health.countersign.member.store.engine.Writer;
+import health.countersign.member.store.entry.PatientIndex;
+import health.countersign.member.store.reads.EarlierReads;
+import health.countersign.member.store.reads.RecordOfReads;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -60,12 +71,15 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    /** Before the view changes: whoever is told to delete a view that is too old loses no record of who read what. */
+    /**
+     * Before the read model changes: whoever is told to delete a read model that is too old loses no record of who read
+     * what.
+     */
     private static void takeOverReads(Engine engine) {
         if (!hasEarlierReads(engine)) {
             return;
         }
-        LOG.atInfo().log("moving the record of reads out of the view");
+        LOG.atInfo().log("moving the record of reads out of the read model");
         Optional<CardId> last = Optional.empty();
         List<CardId> cards;
         do {

@@ -3,6 +3,14 @@ package health.countersign.member.store;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.LooseFiles;
+import health.countersign.member.store.proposal.ContentState;
+import health.countersign.member.store.proposal.ProposalState;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.Repeats;
+import health.countersign.member.store.proposal.StoredProposal;
+import health.countersign.member.store.proposal.Touches;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,7 +59,7 @@ public final class Erasers {
     }
 
     /** The tables that have an eraser. */
-    static Set<String> tables() {
+    public static Set<String> tables() {
         return Stream.of(STATEMENTS.keySet(), OF_SECTION.keySet(), Set.of("loose_files"))
                 .flatMap(Set::stream)
                 .collect(Collectors.toSet());

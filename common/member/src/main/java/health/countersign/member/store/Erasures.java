@@ -8,6 +8,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.domain.Signature;
+import health.countersign.member.store.engine.Session;
 import java.util.List;
 
 /** What is erased, and the receipts for that. */

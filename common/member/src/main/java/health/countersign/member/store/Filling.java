@@ -1,5 +1,7 @@
 package health.countersign.member.store;
 
+import health.countersign.member.store.engine.Session;
+
 /** Whether a store that was made from nothing still lacks what the log and the ledger held at that time. */
 public final class Filling {
     private static final String NAME = "filling";

@@ -2,6 +2,12 @@ package health.countersign.member.store;
 
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.NamedChanges;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.ledger.CommittedChange;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.StoredProposal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

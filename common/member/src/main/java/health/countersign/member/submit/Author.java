@@ -16,8 +16,8 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
-import health.countersign.member.answer.Resources;
-import health.countersign.member.answer.StoredCard;
+import health.countersign.member.card.ParsedEntries;
+import health.countersign.member.card.StoredCard;
 import health.countersign.member.content.Content;
 import health.countersign.member.content.ContentCipher;
 import health.countersign.member.content.ContentLeaves;
@@ -25,15 +25,15 @@ import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.KeyWrapper;
 import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.keys.SectionKeys;
-import health.countersign.member.store.ContentState;
-import health.countersign.member.store.Entries;
-import health.countersign.member.store.Outbox;
-import health.countersign.member.store.Outbox.Parcel;
-import health.countersign.member.store.ProposalState;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.SectionKeyTable;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.Touches;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.Entries;
+import health.countersign.member.store.ledger.SectionKeyTable;
+import health.countersign.member.store.proposal.ContentState;
+import health.countersign.member.store.proposal.Outbox;
+import health.countersign.member.store.proposal.Outbox.OutboxRecord;
+import health.countersign.member.store.proposal.ProposalState;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.Touches;
 import health.countersign.member.submit.SectionAccess.Access;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
@@ -57,16 +57,16 @@ public final class Author {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final MemberIdentity self;
-    private final Resources resources;
+    private final ParsedEntries resources;
     private final InstantSource clock;
     private final InstantSource log;
 
-    public Author(MemberIdentity self, Resources resources, InstantSource clock) {
+    public Author(MemberIdentity self, ParsedEntries resources, InstantSource clock) {
         this(self, resources, clock, () -> Instant.EPOCH);
     }
 
     /** @param log the event log's time: an organization whose clock is behind must not propose what has expired */
-    public Author(MemberIdentity self, Resources resources, InstantSource clock, InstantSource log) {
+    public Author(MemberIdentity self, ParsedEntries resources, InstantSource clock, InstantSource log) {
         this.self = self;
         this.resources = resources;
         this.clock = clock;
@@ -79,7 +79,7 @@ public final class Author {
      * @throws NotYetException if something that it needs may still come
      * @throws health.countersign.platform.http.ProblemException if it cannot be
      */
-    public Parcel sign(Session session, Submission submission) {
+    public OutboxRecord sign(Session session, Submission submission) {
         return sign(session, List.of(submission), true).get(0);
     }
 
@@ -88,16 +88,17 @@ public final class Author {
      *
      * @param complete false for whatever the entries refer to that is not there, and perhaps will never be
      */
-    public List<Parcel> sign(Session session, List<Submission> together, boolean complete) {
+    public List<OutboxRecord> sign(Session session, List<Submission> together, boolean complete) {
         try {
             List<Draft> drafts =
                     together.stream().map(each -> draft(session, each)).toList();
             List<Digest> group = drafts.size() == 1
                     ? List.of()
                     : drafts.stream().map(Draft::commitment).toList();
-            List<Parcel> parcels = new ArrayList<>();
+            List<OutboxRecord> parcels = new ArrayList<>();
             for (Draft draft : drafts) {
-                Optional<ChangeId> before = parcels.stream().map(Parcel::change).reduce((earlier, later) -> later);
+                Optional<ChangeId> before =
+                        parcels.stream().map(OutboxRecord::change).reduce((earlier, later) -> later);
                 parcels.add(propose(session, draft, group, before, complete));
             }
             return parcels;
@@ -129,7 +130,7 @@ public final class Author {
                 self, session, StoredCard.forAuthor(self, session, resources, submission.card()), submission);
     }
 
-    private Parcel propose(
+    private OutboxRecord propose(
             Session session, Draft draft, List<Digest> group, Optional<ChangeId> before, boolean complete) {
         Submission submission = draft.submission();
         CardId card = submission.card();
@@ -208,14 +209,15 @@ public final class Author {
         return new Withdrawal(self, session).of(change);
     }
 
-    private Parcel keep(Session session, ProposalSubmitted submitted, Content content, SectionKeys keys) {
+    private OutboxRecord keep(Session session, ProposalSubmitted submitted, Content content, SectionKeys keys) {
         Proposal proposal = submitted.proposal();
         Header header = proposal.header();
         byte[] record = EventCodec.encode(List.of(submitted));
         if (record.length > EventLog.MAX_RECORD_BYTES) {
             throw new RecordTooLargeException(record.length);
         }
-        Parcel parcel = new Parcel(proposal.id(), self.lane(header.card()), header.card(), Bytes.of(record));
+        OutboxRecord parcel =
+                new OutboxRecord(proposal.id(), self.lane(header.card()), header.card(), Bytes.of(record));
         new Outbox(session).add(parcel);
         new Proposals(session)
                 .add(
@@ -227,7 +229,7 @@ public final class Author {
         new Entries(session).add(proposal, content);
         if (header.bringsKeys()) {
             new SectionKeyTable(session)
-                    .add(header.card(), header.section(), new SectionKeyTable.Brought(proposal.id(), keys));
+                    .add(header.card(), header.section(), new SectionKeyTable.SectionKeyRow(proposal.id(), keys));
         }
         return parcel;
     }

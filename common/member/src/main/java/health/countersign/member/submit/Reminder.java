@@ -4,11 +4,11 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Outbox;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.Signed;
-import health.countersign.member.store.Signed.Word;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.proposal.Outbox;
+import health.countersign.member.store.proposal.Signed;
+import health.countersign.member.store.proposal.Signed.Word;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
@@ -42,7 +42,7 @@ public final class Reminder {
 
     private final Vertx vertx;
     private final MemberIdentity self;
-    private final Work work;
+    private final StoreExecutor work;
     private final EventLog log;
     private final Turns turns = new Turns();
     private final Set<Integer> lost = new HashSet<>();
@@ -52,7 +52,7 @@ public final class Reminder {
     private Future<Void> round = Future.succeededFuture();
     private long timer;
 
-    public Reminder(Vertx vertx, MemberIdentity self, Work work, EventLog log) {
+    public Reminder(Vertx vertx, MemberIdentity self, StoreExecutor work, EventLog log) {
         this.vertx = vertx;
         this.self = self;
         this.work = work;

@@ -1,10 +1,10 @@
 package health.countersign.member.submit;
 
 import health.countersign.domain.ChangeId;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Repeats;
-import health.countersign.member.store.Repeats.Ended;
-import health.countersign.member.store.Session;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.proposal.Repeats;
+import health.countersign.member.store.proposal.Repeats.Ended;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -25,7 +25,7 @@ public final class Repeater {
     private static final Logger LOG = LoggerFactory.getLogger(Repeater.class);
 
     private final Vertx vertx;
-    private final Work work;
+    private final StoreExecutor work;
     private final Resubmitter resubmitter;
     private final Submitter submitter;
     /** When each was first seen here, by {@link System#nanoTime}: a wrong clock may be why it ended. */
@@ -33,7 +33,7 @@ public final class Repeater {
 
     private long timer;
 
-    public Repeater(Vertx vertx, Work work, Resubmitter resubmitter, Submitter submitter) {
+    public Repeater(Vertx vertx, StoreExecutor work, Resubmitter resubmitter, Submitter submitter) {
         this.vertx = vertx;
         this.work = work;
         this.resubmitter = resubmitter;

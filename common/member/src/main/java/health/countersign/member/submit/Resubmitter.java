@@ -7,22 +7,22 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import health.countersign.member.answer.Consents;
-import health.countersign.member.answer.ContentReader;
-import health.countersign.member.answer.Handovers;
-import health.countersign.member.answer.Reading;
 import health.countersign.member.answer.Undecided;
+import health.countersign.member.card.Consents;
+import health.countersign.member.card.ContentReader;
+import health.countersign.member.card.Handovers;
+import health.countersign.member.card.ReadResult;
 import health.countersign.member.content.Content;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.store.Answers;
 import health.countersign.member.store.Groups;
-import health.countersign.member.store.Outbox.Parcel;
-import health.countersign.member.store.ProposalState;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.Repeats;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.StoredProposal;
-import health.countersign.member.store.Touches;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.proposal.Answers;
+import health.countersign.member.store.proposal.Outbox.OutboxRecord;
+import health.countersign.member.store.proposal.ProposalState;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.Repeats;
+import health.countersign.member.store.proposal.StoredProposal;
+import health.countersign.member.store.proposal.Touches;
 import health.countersign.platform.http.ProblemException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -52,7 +52,7 @@ public final class Resubmitter {
      * What takes the place of a proposal that just ended; what it requires is there, or is not needed. One that
      * expires again and again is left for later: what is wrong, such as a clock, may be wrong for long.
      */
-    public List<Parcel> resubmit(Session session, ChangeId change) {
+    public List<OutboxRecord> resubmit(Session session, ChangeId change) {
         return ended(session, change)
                 .filter(ended -> cameTooLate(session, ended.cause())
                         || (ended.cause().state() == ProposalState.EXPIRED
@@ -62,7 +62,7 @@ public final class Resubmitter {
     }
 
     /** The same some time later, when others have proposed again what this one requires. */
-    public List<Parcel> resubmitLater(Session session, ChangeId change) {
+    public List<OutboxRecord> resubmitLater(Session session, ChangeId change) {
         Optional<Ended> ended = ended(session, change)
                 .filter(all -> new Repeats(session).find(change).isPresent())
                 .filter(all -> Undecided.ended(session, all.cause()) || cameTooLate(session, all.cause()));
@@ -101,11 +101,11 @@ public final class Resubmitter {
                                 && new Answers(session).own(stored.change()).isEmpty()));
     }
 
-    private List<Parcel> again(Session session, Ended ended) {
+    private List<OutboxRecord> again(Session session, Ended ended) {
         List<Submission> together = ended.all().stream()
                 .flatMap(stored -> submission(session, stored, ended.last()).stream())
                 .toList();
-        List<Parcel> parcels = together.size() == ended.all().size() ? sign(session, ended, together) : List.of();
+        List<OutboxRecord> parcels = together.size() == ended.all().size() ? sign(session, ended, together) : List.of();
         for (int place = 0; place < parcels.size(); place++) {
             ChangeId before = ended.all().get(place).change();
             new Repeats(session).replace(before, parcels.get(place).change());
@@ -164,8 +164,8 @@ public final class Resubmitter {
         Header header = stored.header();
         Optional<Duration> repeated = new Repeats(session).find(last);
         Duration answers = repeated.orElseGet(() -> left(header));
-        Reading reading = new ContentReader(self, session).read(header, stored.ciphertext());
-        if (answers.isNegative() || answers.isZero() || !(reading instanceof Reading.Opened opened)) {
+        ReadResult reading = new ContentReader(self, session).read(header, stored.ciphertext());
+        if (answers.isNegative() || answers.isZero() || !(reading instanceof ReadResult.Opened opened)) {
             return Optional.empty();
         }
         Optional<Map<String, Optional<ChangeId>>> bases = new StandingBases(session, header).of(opened);
@@ -220,7 +220,7 @@ public final class Resubmitter {
     }
 
     /** Of a group nothing is kept unless all of it can be signed. */
-    private List<Parcel> sign(Session session, Ended ended, List<Submission> together) {
+    private List<OutboxRecord> sign(Session session, Ended ended, List<Submission> together) {
         try {
             return session.allOrNothing(() -> author.sign(session, together, true));
         } catch (NotYetException mayCome) {

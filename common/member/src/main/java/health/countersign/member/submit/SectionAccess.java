@@ -15,14 +15,14 @@ import health.countersign.domain.Wrap;
 import health.countersign.member.keys.KeyWrapper;
 import health.countersign.member.keys.SectionKeys;
 import health.countersign.member.keys.SectionStart;
-import health.countersign.member.store.CardReaders;
-import health.countersign.member.store.Changes;
 import health.countersign.member.store.Erasures;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.SectionKeyTable;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.StoredProposal;
-import health.countersign.member.store.Touches;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.CardReaders;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.ledger.SectionKeyTable;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.StoredProposal;
+import health.countersign.member.store.proposal.Touches;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -71,7 +71,7 @@ final class SectionAccess {
                         TouchKey.structural(card, TouchKey.keys(section)),
                         open -> mayBring(open, section, parties));
         Optional<SectionKeys> keys = latest.flatMap(change -> new SectionKeyTable(session).of(card, section, change))
-                .map(SectionKeyTable.Brought::keys);
+                .map(SectionKeyTable.SectionKeyRow::keys);
         Optional<ChangeId> standing =
                 latest.filter(change -> !epoch.allows(Form.ERASURE) || !new Erasures(session).cover(header(change)));
         if (standing.isPresent() && fit(standing.get(), section, addressees)) {

@@ -6,15 +6,15 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import health.countersign.member.answer.Reading;
+import health.countersign.member.card.ReadResult;
 import health.countersign.member.keys.SectionKeys;
-import health.countersign.member.store.Entries;
-import health.countersign.member.store.Entries.Stored;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.SectionKeyTable;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.StoredProposal;
-import health.countersign.member.store.Touches;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.Entries;
+import health.countersign.member.store.entry.Entries.Stored;
+import health.countersign.member.store.ledger.SectionKeyTable;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.StoredProposal;
+import health.countersign.member.store.proposal.Touches;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ final class StandingBases {
     }
 
     /** The version of everything that the proposal touches, by name; empty if it is overtaken. */
-    Optional<Map<String, Optional<ChangeId>>> of(Reading.Opened opened) {
+    Optional<Map<String, Optional<ChangeId>>> of(ReadResult.Opened opened) {
         Map<String, Optional<ChangeId>> standing = new HashMap<>();
         Optional<SectionKeys> keys = keys();
         if (keys.isEmpty()) {
@@ -61,7 +61,7 @@ final class StandingBases {
         return new Touches(session)
                 .latest(card, TouchKey.structural(card, TouchKey.keys(header.section())))
                 .flatMap(start -> new SectionKeyTable(session).of(card, header.section(), start))
-                .map(SectionKeyTable.Brought::keys);
+                .map(SectionKeyTable.SectionKeyRow::keys);
     }
 
     private boolean stands(Optional<ChangeId> base, Optional<ChangeId> latest) {

@@ -10,7 +10,7 @@ import health.countersign.domain.LeafField;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.member.content.Content;
-import health.countersign.member.review.FhirReference;
+import health.countersign.member.review.resource.FhirReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,12 +4,12 @@ import health.countersign.domain.Answer;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
-import health.countersign.member.identity.Arrivals;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Outbox;
-import health.countersign.member.store.Outbox.Parcel;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.StoredProposal;
+import health.countersign.member.identity.ChangeWaiters;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.proposal.Outbox;
+import health.countersign.member.store.proposal.Outbox.OutboxRecord;
+import health.countersign.member.store.proposal.StoredProposal;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
@@ -36,16 +36,22 @@ public final class Submitter {
     private static final Logger LOG = LoggerFactory.getLogger(Submitter.class);
 
     private final Vertx vertx;
-    private final Work work;
+    private final StoreExecutor work;
     private final Author author;
     private final EventLog log;
-    private final Arrivals arrivals;
+    private final ChangeWaiters arrivals;
     private final SubmissionLimit limit;
     private final Set<ChangeId> unconfirmed = new LinkedHashSet<>();
     private long resending;
 
     /** @param ledgerNanos how long the ledger takes for a batch, lately */
-    public Submitter(Vertx vertx, Work work, Author author, EventLog log, Arrivals arrivals, LongSupplier ledgerNanos) {
+    public Submitter(
+            Vertx vertx,
+            StoreExecutor work,
+            Author author,
+            EventLog log,
+            ChangeWaiters arrivals,
+            LongSupplier ledgerNanos) {
         this.vertx = vertx;
         this.work = work;
         this.author = author;
@@ -69,7 +75,7 @@ public final class Submitter {
      *
      * @param also what else is kept together with the signed proposal
      */
-    public Future<Parcel> submit(Submission submission, BiConsumer<Session, Parcel> also) {
+    public Future<OutboxRecord> submit(Submission submission, BiConsumer<Session, OutboxRecord> also) {
         return limit.admit(submission.section())
                 ? signAdmitted(List.of(submission), also, PATIENCE_MILLIS)
                         .map(parcels -> parcels.get(0))
@@ -85,8 +91,8 @@ public final class Submitter {
      * @param patience for how many milliseconds; then it is refused
      * @param lookout for how many milliseconds what the entries refer to may still come
      */
-    public Future<Parcel> post(
-            List<Submission> together, BiConsumer<Session, Parcel> also, long patience, long lookout) {
+    public Future<OutboxRecord> post(
+            List<Submission> together, BiConsumer<Session, OutboxRecord> also, long patience, long lookout) {
         if (limit.admitPatient(last(together).section())) {
             return signAdmitted(together, also, lookout)
                     .onSuccess(parcels -> parcels.forEach(this::send))
@@ -98,12 +104,12 @@ public final class Submitter {
     }
 
     /** The same with the patience of somebody who does not say. */
-    public Future<Parcel> post(Submission submission, BiConsumer<Session, Parcel> also) {
+    public Future<OutboxRecord> post(Submission submission, BiConsumer<Session, OutboxRecord> also) {
         return post(List.of(submission), also, PATIENCE_MILLIS, PATIENCE_MILLIS);
     }
 
-    private Future<List<Parcel>> signAdmitted(
-            List<Submission> together, BiConsumer<Session, Parcel> also, long lookout) {
+    private Future<List<OutboxRecord>> signAdmitted(
+            List<Submission> together, BiConsumer<Session, OutboxRecord> also, long lookout) {
         Section section = last(together).section();
         return sign(together, also, Math.max(1, lookout))
                 .onSuccess(parcels -> limit.signed(section, last(parcels).change()))
@@ -152,7 +158,8 @@ public final class Submitter {
      * Tries again whenever something comes for the card, until it can be signed or the patience is over. What the
      * entries refer to is then taken to be elsewhere.
      */
-    private Future<List<Parcel>> sign(List<Submission> together, BiConsumer<Session, Parcel> also, long patience) {
+    private Future<List<OutboxRecord>> sign(
+            List<Submission> together, BiConsumer<Session, OutboxRecord> also, long patience) {
         long begin = System.nanoTime();
         Future<Void> arrival = arrivals.next(last(together).card(), patience);
         return keep(session -> author.sign(session, together, true), also).recover(failure -> {
@@ -165,22 +172,23 @@ public final class Submitter {
                     return sign(together, also, left);
                 }
                 return notYet.problem()
-                        .map(problem -> Future.<List<Parcel>>failedFuture(problem.exception()))
+                        .map(problem -> Future.<List<OutboxRecord>>failedFuture(problem.exception()))
                         .orElseGet(() -> keep(session -> author.sign(session, together, false), also));
             });
         });
     }
 
-    private Future<List<Parcel>> keep(Function<Session, List<Parcel>> signing, BiConsumer<Session, Parcel> also) {
+    private Future<List<OutboxRecord>> keep(
+            Function<Session, List<OutboxRecord>> signing, BiConsumer<Session, OutboxRecord> also) {
         return work.write(session -> {
-            List<Parcel> parcels = signing.apply(session);
+            List<OutboxRecord> parcels = signing.apply(session);
             also.accept(session, last(parcels));
             return parcels;
         });
     }
 
     /** Appends what is signed and kept; what the log does not confirm is appended again later. */
-    public Future<Void> send(Parcel parcel) {
+    public Future<Void> send(OutboxRecord parcel) {
         return log.append(
                         Topic.PROPOSALS,
                         parcel.lane(),

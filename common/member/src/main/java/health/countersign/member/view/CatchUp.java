@@ -1,10 +1,10 @@
 package health.countersign.member.view;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.identity.Work;
+import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.store.Filling;
-import health.countersign.member.store.RecordOfReads;
-import health.countersign.member.store.Session;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.reads.RecordOfReads;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one place that knows whether the view has all that the log and the ledger held when this service started. Until
- * then it would say "none" of what is on its way. Lives on one event loop.
+ * The one place that knows whether the read model has all that the log and the ledger held when this service started.
+ * Until then it would say "none" of what is on its way. Lives on one event loop.
  */
 public final class CatchUp {
     /** The source that must be among them. */
@@ -27,7 +27,7 @@ public final class CatchUp {
     private static final long PATIENCE_MILLIS = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(CatchUp.class);
 
-    /** What the view can be asked for. */
+    /** What the read model can be asked for. */
     public enum State {
         /** Nothing: it lacks what came before this start. */
         FILLING,
@@ -40,7 +40,7 @@ public final class CatchUp {
         CURRENT
     }
 
-    /** Where the view is made from, and whether all of it is read that stood there at the start. */
+    /** Where the read model is made from, and whether all of it is read that stood there at the start. */
     private enum Source {
         NOT_READ,
         AWAY,
@@ -48,7 +48,7 @@ public final class CatchUp {
     }
 
     private final Vertx vertx;
-    private final Work work;
+    private final StoreExecutor work;
     private final OrganizationId self;
     private final Map<String, Source> sources = new TreeMap<>();
     private final Promise<Void> answers = Promise.promise();
@@ -56,15 +56,15 @@ public final class CatchUp {
     private boolean whole;
     private boolean stopped;
 
-    public CatchUp(Vertx vertx, Work work, OrganizationId self) {
+    public CatchUp(Vertx vertx, StoreExecutor work, OrganizationId self) {
         this.vertx = vertx;
         this.work = work;
         this.self = self;
     }
 
     /**
-     * Begins to look; succeeds when the view can be asked, and fails if nobody may read because the record of who did
-     * is missing.
+     * Begins to look; succeeds when the read model can be asked, and fails if nobody may read because the record of who
+     * did is missing.
      *
      * @param reading for each source whether it is read; fails, or takes long, while it is away
      */
@@ -126,7 +126,7 @@ public final class CatchUp {
         if (state == State.FILLING && whole && now == Source.AWAY) {
             LOG.atWarn()
                     .addKeyValue("away", away())
-                    .log("answering from the view as it was before this start, which may be old");
+                    .log("answering from the read model as it was before this start, which may be old");
             become(State.BEHIND);
         } else if (sources.values().stream().allMatch(Source.READ::equals)) {
             complete();

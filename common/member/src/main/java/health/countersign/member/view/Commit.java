@@ -2,21 +2,21 @@ package health.countersign.member.view;
 
 import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
-import health.countersign.member.answer.ConsentReading;
-import health.countersign.member.answer.EntryFill;
-import health.countersign.member.answer.Handovers;
+import health.countersign.member.card.ConsentReading;
+import health.countersign.member.card.EntryFill;
+import health.countersign.member.card.Handovers;
 import health.countersign.member.erase.Holders;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.store.CardReaders;
-import health.countersign.member.store.Cards;
-import health.countersign.member.store.Changes;
-import health.countersign.member.store.CommittedChange;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.Touches;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.CardReaders;
+import health.countersign.member.store.ledger.Cards;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.ledger.CommittedChange;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.Touches;
 import java.time.Instant;
 
-/** All that a change which stands on the ledger does to the view. */
+/** All that a change which stands on the ledger does to the read model. */
 public final class Commit {
 
     private final MemberIdentity self;

@@ -15,19 +15,19 @@ import health.countersign.ledger.LedgerViolation;
 import health.countersign.ledger.Lock;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.TransactionVerdict;
-import health.countersign.member.identity.Arrivals;
+import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
+import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.seal.AppliedLanes;
-import health.countersign.member.store.Amendments;
-import health.countersign.member.store.Changes;
-import health.countersign.member.store.Changes.StoredViolation;
-import health.countersign.member.store.CommittedChange;
-import health.countersign.member.store.EarlyDrafts;
-import health.countersign.member.store.Lanes;
-import health.countersign.member.store.Lanes.Head;
-import health.countersign.member.store.MissedEpochs;
-import health.countersign.member.store.Session;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.Amendments;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.ledger.Changes.StoredViolation;
+import health.countersign.member.store.ledger.CommittedChange;
+import health.countersign.member.store.ledger.Lanes;
+import health.countersign.member.store.ledger.Lanes.Head;
+import health.countersign.member.store.ledger.MissedEpochs;
+import health.countersign.member.store.proposal.EarlyDrafts;
 import health.countersign.platform.operations.WallClock;
 import io.vertx.core.Future;
 import java.util.List;
@@ -46,14 +46,19 @@ public final class LaneApplier {
     private static final Logger LOG = LoggerFactory.getLogger(LaneApplier.class);
 
     private final MemberIdentity self;
-    private final Work work;
+    private final StoreExecutor work;
     private final AppliedLanes lanes;
-    private final Arrivals arrivals;
+    private final ChangeWaiters arrivals;
     private final EpochListener epochs;
     private final int lane;
 
     public LaneApplier(
-            MemberIdentity self, Work work, AppliedLanes lanes, Arrivals arrivals, EpochListener epochs, int lane) {
+            MemberIdentity self,
+            StoreExecutor work,
+            AppliedLanes lanes,
+            ChangeWaiters arrivals,
+            EpochListener epochs,
+            int lane) {
         this.epochs = epochs;
         this.self = self;
         this.work = work;

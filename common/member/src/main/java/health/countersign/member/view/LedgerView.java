@@ -4,16 +4,16 @@ import health.countersign.ledger.CannotJudgeException;
 import health.countersign.ledger.LaneFollower;
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.Transaction;
-import health.countersign.member.identity.Arrivals;
+import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
+import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.seal.AppliedLanes;
-import health.countersign.member.seal.SealDesk;
-import health.countersign.member.store.Changes;
-import health.countersign.member.store.Lanes;
-import health.countersign.member.store.Lanes.Head;
-import health.countersign.member.store.MissedEpochs;
-import health.countersign.member.store.Session;
+import health.countersign.member.seal.SealHandler;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.ledger.Lanes;
+import health.countersign.member.store.ledger.Lanes.Head;
+import health.countersign.member.store.ledger.MissedEpochs;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -35,11 +35,11 @@ public final class LedgerView {
 
     private final Vertx vertx;
     private final MemberIdentity self;
-    private final Work work;
+    private final StoreExecutor work;
     private final Ledger ledger;
     private final AppliedLanes applied;
-    private final SealDesk seals;
-    private final Arrivals arrivals;
+    private final SealHandler seals;
+    private final ChangeWaiters arrivals;
     private final Map<String, Promise<Void>> awaited = new HashMap<>();
     /** The last transaction of each lane at the start. */
     private final List<Optional<String>> ends = new ArrayList<>();
@@ -47,10 +47,10 @@ public final class LedgerView {
     private LaneFollower follower;
     private volatile boolean outdated;
 
-    /** What the view works with. */
-    public record Tools(Vertx vertx, Work work, Ledger ledger, Arrivals arrivals) {}
+    /** What the read model works with. */
+    public record Tools(Vertx vertx, StoreExecutor work, Ledger ledger, ChangeWaiters arrivals) {}
 
-    public LedgerView(MemberIdentity self, Tools tools, AppliedLanes applied, SealDesk seals) {
+    public LedgerView(MemberIdentity self, Tools tools, AppliedLanes applied, SealHandler seals) {
         this.vertx = tools.vertx();
         this.self = self;
         this.work = tools.work();
@@ -97,7 +97,7 @@ public final class LedgerView {
                         return Future.succeededFuture();
                     }
                     return looks == 0
-                            ? Future.failedFuture("the view is behind the ledger on lane " + lane)
+                            ? Future.failedFuture("the read model is behind the ledger on lane " + lane)
                             : work.after(LOOK_MILLIS).compose(v -> reach(lane, end, looks - 1));
                 });
     }
@@ -157,7 +157,7 @@ public final class LedgerView {
         return Future.join(caughtUp).<Void>mapEmpty().recover(failure -> {
             LOG.atWarn()
                     .addKeyValue("failure", failure.getClass().getSimpleName())
-                    .log("could not read the position of the ledger; the view will catch up later");
+                    .log("could not read the position of the ledger; the read model will catch up later");
             return Future.succeededFuture();
         });
     }

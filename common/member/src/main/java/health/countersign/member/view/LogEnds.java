@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Where the event log ended when this service started, and whether the view has come so far. */
+/** Where the event log ended when this service started, and whether the read model has come so far. */
 public final class LogEnds {
-    /** What the view is made from. */
+    /** What the read model is made from. */
     private static final Set<Topic> TOPICS = Set.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.OUTCOMES);
 
     private final EventLog log;
@@ -25,7 +25,7 @@ public final class LogEnds {
         this.lanes = lanes;
     }
 
-    /** Who reads the log for the view. */
+    /** Who reads the log for the read model. */
     public void readBy(EventConsumer joined) {
         consumer = Optional.of(joined);
     }

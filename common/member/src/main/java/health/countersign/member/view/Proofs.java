@@ -6,15 +6,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
-import health.countersign.member.answer.ContentReader;
-import health.countersign.member.answer.Reading;
+import health.countersign.member.card.ContentReader;
+import health.countersign.member.card.ReadResult;
 import health.countersign.member.content.ContentLeaves;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.store.Changes;
-import health.countersign.member.store.Changes.Place;
-import health.countersign.member.store.CommittedChange;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.Session;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.ledger.Changes.Place;
+import health.countersign.member.store.ledger.CommittedChange;
+import health.countersign.member.store.proposal.Proposals;
 import health.countersign.platform.http.Problems;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +120,8 @@ public final class Proofs {
         ArrayNode leaves = JSON.arrayNode();
         new Proposals(session).find(place.change()).ifPresent(proposal -> {
             Header header = proposal.header();
-            if (new ContentReader(self, session).read(header, proposal.ciphertext()) instanceof Reading.Opened opened) {
+            if (new ContentReader(self, session).read(header, proposal.ciphertext())
+                    instanceof ReadResult.Opened opened) {
                 ContentLeaves.of(opened.content(), opened.resources())
                         .each((random, value) ->
                                 leaves.addArray().add(random.base64()).add(value.base64()));

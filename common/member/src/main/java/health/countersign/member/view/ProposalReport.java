@@ -13,17 +13,17 @@ import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.UnsatisfiablePolicyException;
-import health.countersign.member.answer.RefusalReason;
+import health.countersign.member.card.RefusalReason;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.store.Answers;
-import health.countersign.member.store.Changes;
-import health.countersign.member.store.CommittedChange;
-import health.countersign.member.store.ContentState;
 import health.countersign.member.store.Erasures;
-import health.countersign.member.store.ProposalState;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.StoredProposal;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.ledger.CommittedChange;
+import health.countersign.member.store.proposal.Answers;
+import health.countersign.member.store.proposal.ContentState;
+import health.countersign.member.store.proposal.ProposalState;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.StoredProposal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,9 +38,9 @@ public final class ProposalReport {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private final MemberIdentity self;
-    private final Sentences sentences;
+    private final FindingTexts sentences;
 
-    public ProposalReport(MemberIdentity self, Sentences sentences) {
+    public ProposalReport(MemberIdentity self, FindingTexts sentences) {
         this.self = self;
         this.sentences = sentences;
     }

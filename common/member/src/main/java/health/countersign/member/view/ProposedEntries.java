@@ -3,13 +3,13 @@ package health.countersign.member.view;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import health.countersign.domain.ChangeId;
-import health.countersign.member.answer.ContentReader;
-import health.countersign.member.answer.Reading;
+import health.countersign.member.card.ContentReader;
+import health.countersign.member.card.ReadResult;
 import health.countersign.member.content.Content;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.store.Entries;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.StoredProposal;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.Entries;
+import health.countersign.member.store.proposal.StoredProposal;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,7 +31,7 @@ final class ProposedEntries {
         List<Content.Entry> kept = kept(proposal.change());
         return kept.isEmpty()
                         && new ContentReader(self, session).read(proposal.header(), proposal.ciphertext())
-                                instanceof Reading.Opened opened
+                                instanceof ReadResult.Opened opened
                 ? opened.content().entries()
                 : kept;
     }
@@ -40,7 +40,7 @@ final class ProposedEntries {
     Optional<String> reason(StoredProposal proposal) {
         return self.reads(proposal.header().section())
                         && new ContentReader(self, session).read(proposal.header(), proposal.ciphertext())
-                                instanceof Reading.Opened opened
+                                instanceof ReadResult.Opened opened
                 ? Optional.of(opened.content().reason())
                 : Optional.empty();
     }

@@ -10,8 +10,8 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Finding;
 import health.countersign.domain.Header;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.store.Answers;
-import health.countersign.member.store.Session;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.proposal.Answers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +23,11 @@ import java.util.stream.Stream;
 /** What organizations found odd about the entries of a card, and approved all the same. */
 final class Remarks {
     private final MemberIdentity self;
-    private final Sentences sentences;
+    private final FindingTexts sentences;
     private final Map<ChangeId, List<Approval>> heard;
     private final Map<ChangeId, List<Approval>> known = new HashMap<>();
 
-    Remarks(MemberIdentity self, Sentences sentences, Session session, CardId card) {
+    Remarks(MemberIdentity self, FindingTexts sentences, Session session, CardId card) {
         this.self = self;
         this.sentences = sentences;
         this.heard = new Answers(session)

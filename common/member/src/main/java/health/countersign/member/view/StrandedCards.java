@@ -4,9 +4,9 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.member.store.CardParties;
-import health.countersign.member.store.CardParties.Group;
-import health.countersign.member.store.Session;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.CardParties;
+import health.countersign.member.store.ledger.CardParties.Group;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -15,7 +15,8 @@ import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
-import health.countersign.member.store.Proposals;
+import health.countersign.member.card.ParsedEntries;
+import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.submit.Author;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,7 +85,8 @@ class DeadlineReviewTest {
     /** The one that an author sets by these clocks who gives others an hour. */
     private Instant deadline(Instant here, Instant log) {
         House house = village.house("hospital-a");
-        Author author = new Author(house.self(), new Resources(), InstantSource.fixed(here), InstantSource.fixed(log));
+        Author author =
+                new Author(house.self(), new ParsedEntries(), InstantSource.fixed(here), InstantSource.fixed(log));
         ChangeId change = house.write(session ->
                 author.sign(session, Village.opening(CardId.random())).change());
         return house.write(session ->

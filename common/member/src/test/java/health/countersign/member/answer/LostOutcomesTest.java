@@ -13,12 +13,13 @@ import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
+import health.countersign.member.card.ParsedEntries;
 import health.countersign.member.review.RuleBook;
 import health.countersign.member.review.RuleSettings;
-import health.countersign.member.review.SharedRules;
-import health.countersign.member.store.ProposalState;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.Touches;
+import health.countersign.member.review.rule.SharedRules;
+import health.countersign.member.store.proposal.ProposalState;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.Touches;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,7 +129,7 @@ class LostOutcomesTest {
     private Reviewer reviewer(House house) {
         RuleSettings settings = RuleSettings.defaults();
         RuleBook rules = RuleBook.of(SharedRules.all(settings), settings);
-        return new Reviewer(house.self(), rules, new Resources(), lost, InstantSource.fixed(Village.NOW));
+        return new Reviewer(house.self(), rules, new ParsedEntries(), lost, InstantSource.fixed(Village.NOW));
     }
 
     private ProposalState state() {

@@ -17,8 +17,8 @@ import health.countersign.domain.Rejection;
 import health.countersign.domain.Subject;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
-import health.countersign.member.store.Outbox.Parcel;
-import health.countersign.member.store.Proposals;
+import health.countersign.member.store.proposal.Outbox.OutboxRecord;
+import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.submit.HandoverReader;
 import health.countersign.member.submit.Resubmitter;
 import health.countersign.platform.log.EventCodec;
@@ -80,7 +80,7 @@ class OpenAtAnEpochTest {
         ProposalSubmitted open = propose();
         renew("hospital-a");
 
-        assertThat(new Soundness(village.house("clinic").self())
+        assertThat(new ProposalIntegrity(village.house("clinic").self())
                         .violation(open, author.self().lane(card)))
                 .isEmpty();
         assertThat(village.deliver(open)).isEmpty();
@@ -142,7 +142,7 @@ class OpenAtAnEpochTest {
     /** What its author makes of it. */
     private Optional<ProposalSubmitted> reject(ProposalSubmitted open, Rejection rejection) {
         Resubmitter resubmitter = new Resubmitter(author.self(), author.author(), InstantSource.fixed(Village.NOW));
-        Optional<Parcel> again = author
+        Optional<OutboxRecord> again = author
                 .write(session -> resubmitter.resubmit(
                         session,
                         new Proposals(session).ended(new ProposalRejected(Subject.of(open.proposal()), rejection))))

@@ -63,7 +63,7 @@ class SoundnessTest {
 
     private Optional<String> violation(String organization, ProposalSubmitted submitted) {
         MemberIdentity self = village.house(organization).self();
-        return new Soundness(self)
+        return new ProposalIntegrity(self)
                 .violation(submitted, self.lane(submitted.proposal().header().card()));
     }
 

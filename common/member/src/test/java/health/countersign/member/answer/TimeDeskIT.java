@@ -44,7 +44,7 @@ class TimeDeskIT {
             KafkaSettings kafka = KafkaSettings.at(broker.bootstrapServers());
             await(Topics.create(vertx, kafka, LANES));
             EventLog log = EventLog.open(vertx, kafka, new SimpleMeterRegistry());
-            TimeDesk desk = new TimeDesk(new OrganizationId("clinic"), log);
+            TimeHandler desk = new TimeHandler(new OrganizationId("clinic"), log);
 
             await(desk.outcomes(poll(new TimeAsked(1), new TimeAsked(1))));
             await(desk.outcomes(poll()));

@@ -2,7 +2,7 @@ package health.countersign.member.attachment;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import health.countersign.member.store.AttachmentSettings;
+import health.countersign.member.store.engine.AttachmentSettings;
 import health.countersign.platform.settings.Secret;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -10,7 +10,7 @@ import health.countersign.domain.Citation;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
-import health.countersign.member.identity.Work;
+import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -67,7 +67,7 @@ class ClaimCitationsTest {
 
     private List<Citation> complete(String organization, Submission claim) throws Exception {
         House house = village.house(organization);
-        Work work = new Work(vertx, organization, house.database());
+        StoreExecutor work = new StoreExecutor(vertx, organization, house.database());
         return ClaimCitations.none(house.self(), work)
                 .complete(claim, Optional.empty())
                 .await(1, TimeUnit.MINUTES)

@@ -12,7 +12,7 @@ import health.countersign.member.PostgresViews;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.store.Erasures;
-import health.countersign.member.store.StoreSettings;
+import health.countersign.member.store.engine.StoreSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

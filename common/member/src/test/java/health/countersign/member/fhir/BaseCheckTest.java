@@ -2,6 +2,7 @@ package health.countersign.member.fhir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.member.fhir.response.Issue;
 import health.countersign.platform.http.Problem;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;

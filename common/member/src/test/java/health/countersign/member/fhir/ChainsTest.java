@@ -6,7 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import health.countersign.domain.CardId;
 import health.countersign.member.Village;
 import health.countersign.member.content.Content;
-import health.countersign.member.review.FhirJson;
+import health.countersign.member.fhir.response.FhirAnswer;
+import health.countersign.member.fhir.search.FhirReader;
+import health.countersign.member.fhir.search.Gap;
+import health.countersign.member.fhir.search.Horizon;
+import health.countersign.member.fhir.search.SearchQuery;
+import health.countersign.member.review.resource.FhirJson;
 import health.countersign.platform.auth.Caller;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,7 +81,7 @@ class ChainsTest {
         Village.House house = village.house(organization);
         Caller caller = new Caller(house.self().id(), scopes, "tester", Optional.of("ana"));
         String[] parts = url.split("\\?", 2);
-        ReadRequest request = ReadRequest.of(NotSupported.path(parts[0]), SearchQuery.parameters(parts[1]), false);
+        ReadRequest request = ReadRequest.of(SearchQuery.path(parts[0]), SearchQuery.parameters(parts[1]), false);
         return house.database()
                 .read(session -> request.reading()
                         .apply(FhirReadApi.reader(

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a hospital exports on two days, in the ways in which systems name it, and a consortium that takes it. */
-abstract class Exports {
-    static final String EHR = "https://ehr.example.org/r4/";
-    static final String A = "hospital-a";
-    static final String B = "hospital-b";
+public abstract class Exports {
+    public static final String EHR = "https://ehr.example.org/r4/";
+    public static final String A = "hospital-a";
+    public static final String B = "hospital-b";
 
     static final String IDA = """
         {"resourceType":"Patient","id":"w1","identifier":[{"system":"urn:mrn","value":"88001"}],
@@ -34,12 +34,12 @@ abstract class Exports {
         "subject":{"reference":"Patient/w1"}}\
         """;
 
-    static final List<String> MONDAY = List.of(
+    public static final List<String> MONDAY = List.of(
             IDA.formatted("Bern"),
             VISIT.formatted("in-progress", ""),
             POTASSIUM.formatted("preliminary", "6.1"),
             DIAGNOSIS.formatted("Pneumonia"));
-    static final List<String> FRIDAY = List.of(
+    public static final List<String> FRIDAY = List.of(
             IDA.formatted("Basel"),
             VISIT.formatted("finished", ",\"end\":\"2026-03-05\""),
             POTASSIUM.formatted("final", "4.1"),
@@ -48,7 +48,7 @@ abstract class Exports {
     @TempDir
     private Path directory;
 
-    Feed feed;
+    public Feed feed;
 
     @BeforeEach
     void open() throws Exception {
@@ -61,7 +61,7 @@ abstract class Exports {
     }
 
     /** How a system names what it sends. */
-    enum Naming {
+    public enum Naming {
         FILE,
         SERVER,
         UUIDS;
@@ -93,7 +93,7 @@ abstract class Exports {
         }
     }
 
-    static ObjectNode put(String resource) {
+    public static ObjectNode put(String resource) {
         ObjectNode entry = Naming.FILE.entry(resource);
         JsonNode sent = entry.path("resource");
         ((ObjectNode) entry.path("request"))
@@ -105,24 +105,26 @@ abstract class Exports {
         return entry;
     }
 
-    static List<ObjectNode> posts(Naming naming, List<String> resources) {
+    public static List<ObjectNode> posts(Naming naming, List<String> resources) {
         return resources.stream().map(naming::entry).toList();
     }
 
     /** The statuses of the answers, {@code written} for what is signed. */
-    List<String> send(String organization, List<ObjectNode> entries) {
+    public List<String> send(String organization, List<ObjectNode> entries) {
         return feed.send(organization, entries).stream()
                 .map(said -> said.split(" ", 2)[0])
                 .toList();
     }
 
-    List<String> stored(String organization, String... pointers) {
+    public List<String> stored(String organization, String... pointers) {
         return feed.stored(organization, pointers);
     }
 
-    static final String[] LATEST = {"/address/0/city", "/status", "/valueQuantity/value", "/code/text"};
+    public static String[] latest() {
+        return new String[] {"/address/0/city", "/status", "/valueQuantity/value", "/code/text"};
+    }
 
-    static ObjectNode entry(String fullUrl, String method, String url, String unless, String resource) {
+    public static ObjectNode entry(String fullUrl, String method, String url, String unless, String resource) {
         ObjectNode entry = JsonNodeFactory.instance.objectNode();
         entry.put("fullUrl", fullUrl).set("resource", Feed.tree(resource.replaceFirst("\"id\":\"[^\"]*\",", "")));
         ObjectNode request = entry.putObject("request").put("method", method).put("url", url);
@@ -132,7 +134,7 @@ abstract class Exports {
         return entry;
     }
 
-    static String urn() {
+    public static String urn() {
         return "urn:uuid:" + UUID.randomUUID();
     }
 

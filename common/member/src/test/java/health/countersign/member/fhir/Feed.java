@@ -7,12 +7,20 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Finding;
 import health.countersign.member.Village;
-import health.countersign.member.fhir.BundleRequest.Sender;
-import health.countersign.member.review.FhirJson;
-import health.countersign.member.review.SectionTable;
-import health.countersign.member.store.Resource;
-import health.countersign.member.store.Resource.Version;
-import health.countersign.member.store.Resources;
+import health.countersign.member.fhir.plan.BundleGroups;
+import health.countersign.member.fhir.plan.BundlePlan;
+import health.countersign.member.fhir.plan.BundlePlanner;
+import health.countersign.member.fhir.plan.BundleRequest;
+import health.countersign.member.fhir.plan.BundleRequest.Sender;
+import health.countersign.member.fhir.plan.Placement;
+import health.countersign.member.fhir.plan.ResourceWrite;
+import health.countersign.member.fhir.response.FhirAnswer;
+import health.countersign.member.fhir.response.Renderer;
+import health.countersign.member.review.resource.FhirJson;
+import health.countersign.member.review.resource.SectionTable;
+import health.countersign.member.store.entry.Resource;
+import health.countersign.member.store.entry.Resource.Version;
+import health.countersign.member.store.entry.Resources;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +36,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Sends Bundles to members of a consortium, who review each change that follows and commit what nobody refuses. */
-final class Feed implements AutoCloseable {
+public final class Feed implements AutoCloseable {
     static final String BASE = "https://records.example.org/fhir";
     private static final Set<String> SCOPES = Set.of("cards:read", "cards:write");
 
@@ -43,7 +51,7 @@ final class Feed implements AutoCloseable {
         village.close();
     }
 
-    Village village() {
+    public Village village() {
         return village;
     }
 
@@ -54,14 +62,14 @@ final class Feed implements AutoCloseable {
     }
 
     /** The same with a token that has only these scopes. */
-    Sender sender(String organization, String... scopes) {
+    public Sender sender(String organization, String... scopes) {
         Sender usual = sender(organization);
         Caller caller = new Caller(usual.caller().organization(), Set.of(scopes), "feed");
         return new Sender(caller, BASE, Optional.empty(), 0, Optional.empty(), "", false);
     }
 
     /** Files that are sent as they are. */
-    Sender files(String organization, Optional<CardId> card) {
+    public Sender files(String organization, Optional<CardId> card) {
         return new Sender(sender(organization).caller(), BASE, Optional.empty(), 0, card, "", true);
     }
 
@@ -73,7 +81,7 @@ final class Feed implements AutoCloseable {
      * Sends a batch. Answers for each entry {@code written}, {@code same} as another one, {@code refused} by somebody,
      * or the status with what is said beside it.
      */
-    List<String> send(Sender sender, List<ObjectNode> entries) {
+    public List<String> send(Sender sender, List<ObjectNode> entries) {
         BundlePlan plan = plan(sender, entries);
         String organization = sender.caller().organization().value();
         Map<Integer, String> said = new TreeMap<>();
@@ -81,10 +89,11 @@ final class Feed implements AutoCloseable {
             Placement placement = plan.placements().get(place);
             said.put(place, placement.answer().map(Feed::words).orElse("same"));
         }
-        BundleGroups.of(plan.wishes()).forEach(group -> {
+        BundleGroups.of(plan.writes()).forEach(group -> {
             String fate = write(
                     organization,
-                    Wish.submission(group.stream().map(plan.wishes()::get).toList(), ""));
+                    ResourceWrite.submission(
+                            group.stream().map(plan.writes()::get).toList(), ""));
             group.forEach(place -> said.replace(place, fate));
         });
         return List.copyOf(said.values());
@@ -122,7 +131,7 @@ final class Feed implements AutoCloseable {
     }
 
     /** Everybody reviews a change; it is committed unless somebody refuses it. */
-    String write(String organization, Submission submission) {
+    public String write(String organization, Submission submission) {
         ProposalSubmitted change = village.house(organization).signAsItIs(submission);
         List<String> refused = village.deliver(change).values().stream()
                 .flatMap(answer ->
@@ -175,7 +184,7 @@ final class Feed implements AutoCloseable {
     }
 
     /** The card of an entry, by its id there. */
-    CardId card(String organization, String type, String id) {
+    public CardId card(String organization, String type, String id) {
         return all(organization, (resources, found) -> found).stream()
                 .filter(found -> found.type().equals(type) && found.id().equals(id))
                 .findFirst()
@@ -198,7 +207,7 @@ final class Feed implements AutoCloseable {
         return entry;
     }
 
-    static JsonNode tree(String json) {
+    public static JsonNode tree(String json) {
         return FhirJson.read(json.getBytes(StandardCharsets.UTF_8));
     }
 }

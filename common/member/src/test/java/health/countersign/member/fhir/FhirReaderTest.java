@@ -10,6 +10,12 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.Village;
 import health.countersign.member.content.Content;
+import health.countersign.member.fhir.response.FhirAnswer;
+import health.countersign.member.fhir.response.Rendered;
+import health.countersign.member.fhir.search.FhirReader;
+import health.countersign.member.fhir.search.Horizon;
+import health.countersign.member.fhir.search.PageRequest;
+import health.countersign.member.fhir.search.SearchQuery;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
@@ -319,7 +325,7 @@ class FhirReaderTest {
                 ? ""
                 : village.house("hospital-b")
                         .database()
-                        .read(session -> new health.countersign.member.store.Resources(session)
+                        .read(session -> new health.countersign.member.store.entry.Resources(session)
                                 .ofCard(card, "Patient")
                                 .get(0)
                                 .name());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Digest;
 import health.countersign.member.content.Attachment;
-import health.countersign.member.review.FhirJson;
+import health.countersign.member.review.resource.FhirJson;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

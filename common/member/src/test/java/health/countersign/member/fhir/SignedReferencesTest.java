@@ -9,12 +9,15 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.JsonEdits;
 import health.countersign.member.Village;
 import health.countersign.member.content.Content;
-import health.countersign.member.fhir.SignedReferences.Target;
-import health.countersign.member.review.FhirJson;
-import health.countersign.member.review.FhirReference;
-import health.countersign.member.store.Resource;
-import health.countersign.member.store.ResourceIndex;
-import health.countersign.member.store.Resources;
+import health.countersign.member.fhir.person.SignedReferences;
+import health.countersign.member.fhir.person.SignedReferences.Target;
+import health.countersign.member.fhir.search.FhirReader;
+import health.countersign.member.fhir.search.SearchQuery;
+import health.countersign.member.review.resource.FhirJson;
+import health.countersign.member.review.resource.FhirReference;
+import health.countersign.member.store.entry.Resource;
+import health.countersign.member.store.entry.ResourceIndex;
+import health.countersign.member.store.entry.Resources;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A newborn's entries refer to its mother, whose card is another one: that leads to her at every organization. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class SignedReferencesTest {
+public class SignedReferencesTest {
     private static final String BASE = "https://records.example.org/fhir";
     private static final String VISIT = "\"status\":\"finished\",\"class\":{\"code\":\"IMP\"}";
 
@@ -81,7 +84,7 @@ class SignedReferencesTest {
                 tree.path("resourceType").asText(), tree.path("id").asText(), Bytes.of(edits.apply(body)));
     }
 
-    static Optional<Resource> known(Resources resources, FhirReference reference) {
+    public static Optional<Resource> known(Resources resources, FhirReference reference) {
         return reference
                 .type()
                 .filter(type -> reference.isLocal())

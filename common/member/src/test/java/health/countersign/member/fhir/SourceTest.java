@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.Event.ProposalExpired;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Subject;
-import health.countersign.member.fhir.BundleRequest.Sender;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.Repeats;
+import health.countersign.member.fhir.plan.BundleRequest;
+import health.countersign.member.fhir.plan.BundleRequest.Sender;
+import health.countersign.member.fhir.plan.FeedTest;
+import health.countersign.member.fhir.plan.ResourceWrite;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.Repeats;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -143,10 +146,10 @@ class SourceTest extends Exports {
         String sodium = MONDAY.get(2).replace("Potassium", "Sodium");
         send(A, posts(Naming.FILE, MONDAY.subList(0, 2)));
         Sender sender = feed.sender(A);
-        Wish first = feed.plan(sender, posts(Naming.FILE, List.of(MONDAY.get(2))))
-                .wishes()
+        ResourceWrite first = feed.plan(sender, posts(Naming.FILE, List.of(MONDAY.get(2))))
+                .writes()
                 .get(0);
-        ProposalSubmitted waiting = feed.village().house(A).sign(Wish.submission(List.of(first), ""));
+        ProposalSubmitted waiting = feed.village().house(A).sign(ResourceWrite.submission(List.of(first), ""));
 
         assertThat(send(A, posts(Naming.FILE, List.of(sodium)))).containsExactly("written");
         assertThat(send(A, posts(Naming.FILE, List.of(sodium)))).containsExactly("200");
@@ -197,14 +200,15 @@ class SourceTest extends Exports {
     @EnumSource
     void whoeverIsBeingRegisteredHasOneCard(Naming naming) {
         Sender sender = feed.sender(A);
-        Wish first = feed.plan(sender, posts(naming, MONDAY)).wishes().get(0);
-        feed.village().house(A).sign(Wish.submission(List.of(first), ""));
+        ResourceWrite first = feed.plan(sender, posts(naming, MONDAY)).writes().get(0);
+        feed.village().house(A).sign(ResourceWrite.submission(List.of(first), ""));
 
-        Map<Integer, Wish> next = feed.plan(sender, posts(naming, FRIDAY)).wishes();
+        Map<Integer, ResourceWrite> next =
+                feed.plan(sender, posts(naming, FRIDAY)).writes();
 
-        assertThat(next).hasSize(4).allSatisfy((place, wish) -> {
-            assertThat(wish.card()).isEqualTo(first.card());
-            assertThat(wish.opens()).isFalse();
+        assertThat(next).hasSize(4).allSatisfy((place, write) -> {
+            assertThat(write.card()).isEqualTo(first.card());
+            assertThat(write.opens()).isFalse();
         });
     }
 
@@ -213,8 +217,8 @@ class SourceTest extends Exports {
     void whoseCardNobodyConfirmedInTimeGetsNoSecondOne(Naming naming) {
         Sender sender = feed.sender(A);
         List<String> monday = withoutNumber(MONDAY);
-        Wish first = feed.plan(sender, posts(naming, monday)).wishes().get(0);
-        ProposalSubmitted late = feed.village().house(A).sign(Wish.submission(List.of(first), ""));
+        ResourceWrite first = feed.plan(sender, posts(naming, monday)).writes().get(0);
+        ProposalSubmitted late = feed.village().house(A).sign(ResourceWrite.submission(List.of(first), ""));
         feed.village()
                 .house(A)
                 .database()
@@ -233,12 +237,12 @@ class SourceTest extends Exports {
 
     @Test
     void aPatientWhoIsSavedAgainWhileSheIsRegisteredHasOneCard() {
-        Map<Integer, Wish> first =
-                feed.plan(single(withoutNumber(MONDAY).get(0))).wishes();
-        feed.village().house(A).sign(Wish.submission(List.copyOf(first.values()), ""));
+        Map<Integer, ResourceWrite> first =
+                feed.plan(single(withoutNumber(MONDAY).get(0))).writes();
+        feed.village().house(A).sign(ResourceWrite.submission(List.copyOf(first.values()), ""));
 
         assertThat(feed.plan(single(withoutNumber(FRIDAY).get(0)))
-                        .wishes()
+                        .writes()
                         .get(0)
                         .card())
                 .isEqualTo(first.get(0).card());

@@ -2,8 +2,8 @@ package health.countersign.member.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.member.http.MemberApi.Inside;
-import health.countersign.member.http.MemberApi.Way;
+import health.countersign.member.http.MemberApi.Dependencies;
+import health.countersign.member.http.MemberApi.SubmissionPipeline;
 import health.countersign.platform.http.ApiRoutes;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
@@ -16,10 +16,10 @@ class ApiDocumentTest {
     @Test
     void theDocumentHasEveryRouteAndNoOther(Vertx vertx) {
         Router router = Router.router(vertx);
-        MemberApi api = new MemberApi(new Inside(
+        MemberApi api = new MemberApi(new Dependencies(
                 null,
                 null,
-                new Way(null, null),
+                new SubmissionPipeline(null, null),
                 new MemberApi.Elsewhere(null, null),
                 null,
                 null,

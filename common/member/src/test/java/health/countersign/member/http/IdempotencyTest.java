@@ -6,12 +6,12 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.identity.Work;
+import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.store.Database;
-import health.countersign.member.store.Durability;
-import health.countersign.member.store.Outbox;
-import health.countersign.member.store.Outbox.Parcel;
-import health.countersign.member.store.StoreSettings;
+import health.countersign.member.store.engine.Durability;
+import health.countersign.member.store.engine.StoreSettings;
+import health.countersign.member.store.proposal.Outbox;
+import health.countersign.member.store.proposal.Outbox.OutboxRecord;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.HttpApi;
@@ -52,7 +52,7 @@ class IdempotencyTest {
     @BeforeEach
     void serve() throws Exception {
         database = Database.open(StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS));
-        Work work = new Work(vertx, "clinic", database);
+        StoreExecutor work = new StoreExecutor(vertx, "clinic", database);
         Idempotency idempotency = new Idempotency(work, InstantSource.fixed(Instant.parse("2026-03-01T12:00:00Z")));
         Caller caller = new Caller(new OrganizationId("clinic"), Set.of(), "dr-who");
         HttpSettings settings = new HttpSettings(
@@ -73,7 +73,7 @@ class IdempotencyTest {
     }
 
     /** Fails the first time. */
-    private Future<Answer> submit(Work work, Idempotency.Keeper keeper) {
+    private Future<Answer> submit(StoreExecutor work, Idempotency.Keeper keeper) {
         int number = submitted.incrementAndGet();
         if (number == 1) {
             return Future.failedFuture(Problems.unavailable("not yet").exception());
@@ -128,7 +128,7 @@ class IdempotencyTest {
     void aRequestIsInProgressUntilTheLogHasItsProposal() {
         submitted.set(1);
         send("a", "k");
-        Parcel parcel = new Parcel(CHANGE, 0, CardId.random(), Bytes.of(new byte[1]));
+        OutboxRecord parcel = new OutboxRecord(CHANGE, 0, CardId.random(), Bytes.of(new byte[1]));
         database.write(session -> {
                     new Outbox(session).add(parcel);
                     return true;

@@ -4,7 +4,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.fhir.FhirApi;
 import health.countersign.member.fhir.FhirSettings;
-import health.countersign.member.http.MemberApi.Way;
+import health.countersign.member.http.MemberApi.SubmissionPipeline;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.Agreement;
 import health.countersign.member.keys.ConsortiumFounding;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(VertxExtension.class)
 class ReleasedRoutesTest {
-    private static final Way WAY = new Way(null, null);
+    private static final SubmissionPipeline WAY = new SubmissionPipeline(null, null);
 
     @TempDir
     private Path directory;
@@ -31,11 +31,11 @@ class ReleasedRoutesTest {
     @Test
     void everyRouteOfReleasedVersionsIsStillThere(Vertx vertx) throws Exception {
         Router router = Router.router(vertx);
-        new MemberApi(new MemberApi.Inside(
+        new MemberApi(new MemberApi.Dependencies(
                         null, null, WAY, new MemberApi.Elsewhere(null, null), null, null, null, null, null, null, null))
                 .mount(router);
         FhirApi fhir = new FhirApi(
-                new FhirApi.Inside(hospital(), null, WAY, null, null, null, null),
+                new FhirApi.Dependencies(hospital(), null, WAY, null, null, null, null),
                 Settings.of(FhirSettings.class, Map.of()));
         fhir.mountOpen(router, Optional.empty());
         fhir.mount(router);

@@ -28,24 +28,24 @@ import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
-import health.countersign.member.answer.RefusalReason;
+import health.countersign.member.card.RefusalReason;
 import health.countersign.member.keys.KeyWrapper;
 import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.keys.SectionStart;
-import health.countersign.member.store.Answers;
-import health.countersign.member.store.Entries;
-import health.countersign.member.store.MissingContents;
-import health.countersign.member.store.Outbox;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.SectionKeyTable;
-import health.countersign.member.store.Session;
-import health.countersign.member.store.Touches;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.Entries;
+import health.countersign.member.store.ledger.MissingContents;
+import health.countersign.member.store.ledger.SectionKeyTable;
+import health.countersign.member.store.proposal.Answers;
+import health.countersign.member.store.proposal.Outbox;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.Touches;
 import health.countersign.member.submit.HandoverReader;
 import health.countersign.member.submit.Resubmitter;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.view.CardReport;
+import health.countersign.member.view.FindingTexts;
 import health.countersign.member.view.ProposalReport;
-import health.countersign.member.view.Sentences;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Recorded;
@@ -259,7 +259,7 @@ class EntitledReadersTest {
         Resubmitter resubmitter = new Resubmitter(author.self(), author.author(), InstantSource.fixed(Village.NOW));
         Event refused = new Event.ProposalRejected(
                 Subject.of(late.proposal()), new Rejection.Refused(List.of(new OrganizationId(AUTHOR))));
-        List<Outbox.Parcel> again =
+        List<Outbox.OutboxRecord> again =
                 author.write(session -> resubmitter.resubmit(session, new Proposals(session).ended(refused)));
 
         ProposalSubmitted instead = House.signed(again.get(0));
@@ -412,7 +412,7 @@ class EntitledReadersTest {
 
     private List<String> flags(String organization) {
         House house = village.house(organization);
-        CardReport report = new CardReport(house.self(), new ProposalReport(house.self(), new Sentences(Map.of())));
+        CardReport report = new CardReport(house.self(), new ProposalReport(house.self(), new FindingTexts(Map.of())));
         return house.write(session ->
                 report.card(session, card).orElseThrow().path("flags").findValuesAsText("code"));
     }

@@ -2,6 +2,7 @@ package health.countersign.member.review;
 
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
+import health.countersign.member.review.resource.FhirReference;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

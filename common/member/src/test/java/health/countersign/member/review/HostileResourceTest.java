@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Finding;
+import health.countersign.member.review.rule.SharedRules;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;

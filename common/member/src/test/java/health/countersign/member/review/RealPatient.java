@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Digest;
+import health.countersign.member.review.resource.FhirJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.Finding;
+import health.countersign.member.review.rule.SharedRules;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Map;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Finding;
 import health.countersign.domain.Section;
+import health.countersign.member.review.rule.SharedRules;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -9,8 +9,8 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.Village;
 import health.countersign.member.seal.AppliedLane.Step;
-import health.countersign.member.store.Lanes;
-import health.countersign.member.store.Lanes.Head;
+import health.countersign.member.store.ledger.Lanes;
+import health.countersign.member.store.ledger.Lanes.Head;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ class AppliedLaneTest {
     @TempDir
     private Path directory;
 
-    /** Two replicas share a view, and readers may see an older state of it. */
+    /** Two replicas share a read model, and readers may see an older state of it. */
     @Test
     void knowsWhatItAppliedAndLearnsWhatOthersDid() throws Exception {
         try (Village village = new Village(directory)) {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A wire to a server that can be cut at the client's end: the server notices nothing and does what it was told. */
-final class CutWire implements AutoCloseable {
+public final class CutWire implements AutoCloseable {
     private final ServerSocket door;
     private final int target;
     private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
@@ -22,7 +22,7 @@ final class CutWire implements AutoCloseable {
         this.target = target;
     }
 
-    static CutWire to(int port) {
+    public static CutWire to(int port) {
         try {
             CutWire wire = new CutWire(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), port);
             thread(wire::accept);
@@ -32,18 +32,18 @@ final class CutWire implements AutoCloseable {
         }
     }
 
-    int port() {
+    public int port() {
         return door.getLocalPort();
     }
 
     /** Every connection of now ends for its client; new ones work. */
-    void cut() {
+    public void cut() {
         clients.forEach(CutWire::closeQuietly);
         clients.clear();
     }
 
     /** Whether new connections end at once. */
-    void refuse(boolean refuse) {
+    public void refuse(boolean refuse) {
         refusing = refuse;
     }
 

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.store.Reads.Reading;
+import health.countersign.member.store.engine.Durability;
+import health.countersign.member.store.engine.StoreSettings;
+import health.countersign.member.store.reads.Reads;
+import health.countersign.member.store.reads.Reads.Reading;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;

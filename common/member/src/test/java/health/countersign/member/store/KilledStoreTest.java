@@ -3,6 +3,9 @@ package health.countersign.member.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import health.countersign.member.store.engine.Durability;
+import health.countersign.member.store.engine.SqliteEngine;
+import health.countersign.member.store.engine.StoreSettings;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -159,7 +162,7 @@ class KilledStoreTest {
             statement.execute(insert);
         }
 
-        assertThatThrownBy(() -> open(left)).hasMessageContaining("delete the view");
+        assertThatThrownBy(() -> open(left)).hasMessageContaining("delete the read model");
     }
 
     private static CompletableFuture<Integer> add(Database database) {

@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.member.PostgresViews;
-import health.countersign.member.store.PostgresSettings.Timeouts;
+import health.countersign.member.store.engine.PostgresSettings;
+import health.countersign.member.store.engine.PostgresSettings.Timeouts;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.engine.StoreAwayException;
+import health.countersign.member.store.engine.StoreException;
+import health.countersign.member.store.engine.StoreSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

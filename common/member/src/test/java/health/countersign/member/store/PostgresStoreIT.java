@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.member.PostgresViews;
-import health.countersign.member.store.PostgresSettings.Login;
+import health.countersign.member.store.engine.PostgresSettings;
+import health.countersign.member.store.engine.PostgresSettings.Login;
+import health.countersign.member.store.engine.StoreException;
+import health.countersign.member.store.engine.StoreSettings;
 import health.countersign.platform.settings.Secret;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,13 +42,13 @@ class PostgresStoreIT extends StoreContract {
     }
 
     @Override
-    StoreSettings settings() {
+    protected StoreSettings settings() {
         settings = settings == null ? views.fresh() : settings;
         return StoreSettings.postgres(settings);
     }
 
     @Override
-    void deleteView() {
+    protected void deleteView() {
         views.server().execute(PostgresViews.DATABASE, "DROP SCHEMA %s CASCADE;".formatted(settings.schema()));
     }
 

@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChainAudit;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.store.Reads.Reading;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.engine.StoreSettings;
+import health.countersign.member.store.reads.EarlierReads;
+import health.countersign.member.store.reads.ReadAudit;
+import health.countersign.member.store.reads.Reads;
+import health.countersign.member.store.reads.Reads.Reading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,16 +21,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** How every database records who read what. */
-abstract class ReadsContract {
-    static final CardId CARD = CardId.random();
+public abstract class ReadsContract {
+    public static final CardId CARD = CardId.random();
 
-    Database database;
+    public Database database;
 
     /** The same store at each call of one test. */
-    abstract StoreSettings settings();
+    protected abstract StoreSettings settings();
 
     @BeforeEach
-    final void open() throws Exception {
+    public final void open() throws Exception {
         database = Database.open(settings());
     }
 
@@ -88,7 +93,7 @@ abstract class ReadsContract {
     }
 
     /** As operators do who have it made anew. */
-    abstract void deleteView() throws Exception;
+    protected abstract void deleteView() throws Exception;
 
     private List<Reading> recorded() {
         return database.read(session -> new Reads(session).of(CARD));
@@ -108,7 +113,7 @@ abstract class ReadsContract {
                 reading.what());
     }
 
-    final <T> T write(Function<Session, T> work) throws Exception {
+    public final <T> T write(Function<Session, T> work) throws Exception {
         return database.write(work).get();
     }
 }

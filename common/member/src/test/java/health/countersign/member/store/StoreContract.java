@@ -11,11 +11,26 @@ import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
-import health.countersign.member.store.Entries.Stored;
-import health.countersign.member.store.Once.Made;
-import health.countersign.member.store.Once.MadeException;
-import health.countersign.member.store.Outbox.Parcel;
-import health.countersign.member.store.Reads.Reading;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.engine.StoreException;
+import health.countersign.member.store.engine.StoredTree;
+import health.countersign.member.store.entry.Attachments;
+import health.countersign.member.store.entry.Entries;
+import health.countersign.member.store.entry.Entries.Stored;
+import health.countersign.member.store.entry.LooseFiles;
+import health.countersign.member.store.entry.ResourceContract;
+import health.countersign.member.store.ledger.CardParties;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.ledger.Lanes;
+import health.countersign.member.store.proposal.Hearing;
+import health.countersign.member.store.proposal.Once;
+import health.countersign.member.store.proposal.Once.Made;
+import health.countersign.member.store.proposal.Once.MadeException;
+import health.countersign.member.store.proposal.Outbox;
+import health.countersign.member.store.proposal.Outbox.OutboxRecord;
+import health.countersign.member.store.proposal.Signed;
+import health.countersign.member.store.reads.Reads;
+import health.countersign.member.store.reads.Reads.Reading;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +43,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What every database that holds a store must do. */
-abstract class StoreContract extends ResourceContract {
+public abstract class StoreContract extends ResourceContract {
     private static final ChangeId CHANGE = change(1);
 
     @Test
@@ -139,7 +154,7 @@ abstract class StoreContract extends ResourceContract {
         byte[] bytes = new byte[256];
         IntStream.range(0, bytes.length).forEach(i -> bytes[i] = (byte) i);
         String name = "n ä 漢 \uD83E\uDE7A '\"\\%";
-        Parcel parcel = new Parcel(CHANGE, Integer.MAX_VALUE, CARD, Bytes.of(bytes));
+        OutboxRecord parcel = new OutboxRecord(CHANGE, Integer.MAX_VALUE, CARD, Bytes.of(bytes));
         LedgerPosition far = new LedgerPosition(3, Long.MAX_VALUE, "ab".repeat(32), Long.MAX_VALUE);
 
         write(session -> {
@@ -161,7 +176,7 @@ abstract class StoreContract extends ResourceContract {
     @Test
     void whatIsSaidAgainKeepsTheOrderInWhichItWasSigned() throws Exception {
         for (int i = 20; i > 0; i--) {
-            Parcel parcel = new Parcel(change(i), 0, CARD, Bytes.of(new byte[] {(byte) i}));
+            OutboxRecord parcel = new OutboxRecord(change(i), 0, CARD, Bytes.of(new byte[] {(byte) i}));
             write(session -> {
                 new Outbox(session).add(parcel);
                 return null;
@@ -309,11 +324,11 @@ abstract class StoreContract extends ResourceContract {
                 StoredTree.bytes(parties));
     }
 
-    static int put(Session session, String name) {
+    public static int put(Session session, String name) {
         return session.update("INSERT INTO meta (name, value) VALUES (?, '')", name);
     }
 
-    final List<String> names() {
+    public final List<String> names() {
         return database.read(StoreContract::names);
     }
 

@@ -16,14 +16,14 @@ import health.countersign.domain.Subject;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.store.Database;
-import health.countersign.member.store.Durability;
-import health.countersign.member.store.Entries;
-import health.countersign.member.store.Entries.Stored;
-import health.countersign.member.store.Outbox.Parcel;
-import health.countersign.member.store.Proposals;
-import health.countersign.member.store.Repeats;
-import health.countersign.member.store.Repeats.Ended;
-import health.countersign.member.store.StoreSettings;
+import health.countersign.member.store.engine.Durability;
+import health.countersign.member.store.engine.StoreSettings;
+import health.countersign.member.store.entry.Entries;
+import health.countersign.member.store.entry.Entries.Stored;
+import health.countersign.member.store.proposal.Outbox.OutboxRecord;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.Repeats;
+import health.countersign.member.store.proposal.Repeats.Ended;
 import health.countersign.platform.log.EventCodec;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -205,7 +205,7 @@ class ResubmitterTest {
         assertThat(instead(second.proposal())).isEmpty();
     }
 
-    /** It was proposed again already, by the service whose view was lost. */
+    /** It was proposed again already, by the service whose read model was lost. */
     @Test
     void aViewThatIsMadeAnewProposesNothingAgain() throws Exception {
         ProposalSubmitted opening = hospital.sign(Village.opening(CardId.random()));
@@ -220,7 +220,7 @@ class ResubmitterTest {
 
         try (Database anew =
                 Database.open(StoreSettings.sqlite(directory.resolve("anew").resolve("view.db"), Durability.PROCESS))) {
-            Optional<Parcel> again = anew.write(session -> {
+            Optional<OutboxRecord> again = anew.write(session -> {
                         List.of(opening, first, second)
                                 .forEach(known -> hospital.reviewer().take(session, known, Village.NOW));
                         new Proposals(session).ended(lostItsKeys);
@@ -307,7 +307,7 @@ class ResubmitterTest {
                 .map(ResubmitterTest::proposal);
     }
 
-    private static Proposal proposal(Parcel parcel) {
+    private static Proposal proposal(OutboxRecord parcel) {
         return ((ProposalSubmitted) EventCodec.decode(parcel.record().array()).get(0)).proposal();
     }
 

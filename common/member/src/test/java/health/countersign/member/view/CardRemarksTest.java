@@ -13,7 +13,7 @@ import health.countersign.domain.Finding;
 import health.countersign.domain.Signature;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
-import health.countersign.member.store.Answers;
+import health.countersign.member.store.proposal.Answers;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -101,7 +101,7 @@ class CardRemarksTest {
     }
 
     private List<String> remarks(String list, String id) {
-        Sentences sentences = new Sentences(Map.of("outside-visit", "It began at another time."));
+        FindingTexts sentences = new FindingTexts(Map.of("outside-visit", "It began at another time."));
         CardReport report = new CardReport(hospital.self(), new ProposalReport(hospital.self(), sentences));
         JsonNode body = hospital.write(session -> report.card(session, card)).orElseThrow();
         for (JsonNode entry : body.path("sections").path("medical").path(list)) {

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.identity.Work;
-import health.countersign.member.store.Changes;
+import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.store.Database;
-import health.countersign.member.store.Durability;
 import health.countersign.member.store.Filling;
-import health.countersign.member.store.RecordOfReads;
-import health.countersign.member.store.StoreSettings;
+import health.countersign.member.store.engine.Durability;
+import health.countersign.member.store.engine.StoreSettings;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.reads.RecordOfReads;
 import health.countersign.member.view.CatchUp.State;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -41,7 +41,7 @@ class CatchUpTest {
     @BeforeEach
     void open() throws Exception {
         database = Database.open(StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS));
-        view = new CatchUp(vertx, new Work(vertx, "test", database), CLINIC);
+        view = new CatchUp(vertx, new StoreExecutor(vertx, "test", database), CLINIC);
     }
 
     @AfterEach

@@ -7,7 +7,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.member.Village;
 import health.countersign.member.content.Content;
 import health.countersign.member.content.ContentLeaves;
-import health.countersign.member.review.FhirJson;
+import health.countersign.member.review.resource.FhirJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

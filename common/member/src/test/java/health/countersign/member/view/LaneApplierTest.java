@@ -12,12 +12,12 @@ import health.countersign.domain.Signature;
 import health.countersign.ledger.Draft;
 import health.countersign.ledger.Transaction;
 import health.countersign.member.Village;
-import health.countersign.member.identity.Arrivals;
+import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.Work;
+import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.seal.AppliedLanes;
-import health.countersign.member.store.Lanes;
-import health.countersign.member.store.Lanes.Head;
+import health.countersign.member.store.ledger.Lanes;
+import health.countersign.member.store.ledger.Lanes.Head;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two replicas of a service apply the ledger to one view. */
+/** Two replicas of a service apply the ledger to one read model. */
 class LaneApplierTest {
     private static final long FOR_EVER = Duration.ofDays(1).toMillis();
 
@@ -65,11 +65,11 @@ class LaneApplierTest {
             new Lanes(session).begin(lane, new Head(genesis, 0, 0));
             return null;
         });
-        Arrivals here = new Arrivals(vertx);
+        ChangeWaiters here = new ChangeWaiters(vertx);
         Future<Void> waiting = here.next(opening.id(), FOR_EVER);
         Transaction tx = transaction(opening, lane, genesis);
 
-        await(replica(new Arrivals(vertx), lane).apply(tx, 1));
+        await(replica(new ChangeWaiters(vertx), lane).apply(tx, 1));
         await(replica(here, lane).apply(tx, 1));
 
         await(waiting);
@@ -77,8 +77,8 @@ class LaneApplierTest {
                 .isEqualTo(1);
     }
 
-    private LaneApplier replica(Arrivals arrivals, int lane) {
-        Work work = new Work(vertx, "clinic", clinic.database());
+    private LaneApplier replica(ChangeWaiters arrivals, int lane) {
+        StoreExecutor work = new StoreExecutor(vertx, "clinic", clinic.database());
         AppliedLanes lanes = new AppliedLanes(work, clinic.self().document().lanes());
         return new LaneApplier(clinic.self(), work, lanes, arrivals, new HeardEpochs(), lane);
     }

@@ -2,7 +2,7 @@ package health.countersign.member.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.member.view.LostOutcomeDesk.LogTimes;
+import health.countersign.member.view.LostOutcomeHandler.LogTimes;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
 import java.time.Duration;

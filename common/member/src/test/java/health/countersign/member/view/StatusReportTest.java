@@ -7,7 +7,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
-import health.countersign.member.store.Answers;
+import health.countersign.member.store.proposal.Answers;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ class StatusReportTest {
 
     /** The members that have this time, so many seconds after the proposal. */
     private static Map<String, Instant> members(House house, int seconds, String time) {
-        ProposalReport proposals = new ProposalReport(house.self(), new Sentences(Map.of()));
+        ProposalReport proposals = new ProposalReport(house.self(), new FindingTexts(Map.of()));
         Map<String, Instant> times = new HashMap<>();
         house.write(session -> new StatusReport(house.self(), proposals, session).at(Village.NOW.plusSeconds(seconds)))
                 .get("members")

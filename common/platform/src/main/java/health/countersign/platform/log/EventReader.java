@@ -62,8 +62,8 @@ public final class EventReader {
     }
 
     /**
-     * Tells after each poll, at least every second, in which lanes everything is handled that could be read at a time. It
-     * asks Kafka nothing, and is wrong for a lane whose broker does not answer.
+     * Tells after each poll, at least every second, in which lanes everything is handled that could be read at a time.
+     * It asks Kafka nothing, and is wrong for a lane whose broker does not answer.
      */
     public void whenCurrent(BiConsumer<Set<TopicLane>, Instant> listener) {
         whenCurrent = Optional.of(listener);

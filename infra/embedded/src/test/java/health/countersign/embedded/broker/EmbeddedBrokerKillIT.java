@@ -3,6 +3,7 @@ package health.countersign.embedded.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.embedded.ChildProgram;
+import health.countersign.processes.LongCampaign;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,11 +24,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("campaign")
+@LongCampaign
 class EmbeddedBrokerKillIT {
     private static final String READY = "kafka (\\S+), cluster (\\S+),";
     private static final int PARTITIONS = 4;

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import health.countersign.app.CountersignMain;
-import health.countersign.app.client.Api;
-import health.countersign.app.client.Reply;
+import health.countersign.client.Response;
+import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
 import health.countersign.faults.load.Replicas;
 import health.countersign.faults.load.Submission;
@@ -184,15 +184,15 @@ public final class EvidenceCollector {
     /** The histories of these cards as every copy of every organization's service tells them. */
     public void histories(Replicas replicas, Set<String> cards) throws IOException {
         List<String> inTurn = List.copyOf(cards);
-        Map<Path, Future<List<Reply>>> copies = new HashMap<>();
+        Map<Path, Future<List<Response>>> copies = new HashMap<>();
         for (OrganizationId organization : replicas.organizations()) {
-            List<Api> services = replicas.of(organization);
+            List<RestClient> services = replicas.of(organization);
             for (int copy = 0; copy < services.size(); copy++) {
                 copies.put(folder.history(organization.value(), copy), histories(services.get(copy), inTurn));
             }
         }
-        for (Map.Entry<Path, Future<List<Reply>>> copy : copies.entrySet()) {
-            List<Reply> replies = copy.getValue().await();
+        for (Map.Entry<Path, Future<List<Response>>> copy : copies.entrySet()) {
+            List<Response> replies = copy.getValue().await();
             List<ObjectNode> lines = new ArrayList<>();
             for (int n = 0; n < replies.size(); n++) {
                 lines.add(history(inTurn.get(n), replies.get(n)));
@@ -201,7 +201,7 @@ public final class EvidenceCollector {
         }
     }
 
-    private static Future<List<Reply>> histories(Api copy, List<String> cards) {
+    private static Future<List<Response>> histories(RestClient copy, List<String> cards) {
         return Future.all(cards.stream()
                         .map(card -> copy.get("/v1/cards/%s/history".formatted(card)))
                         .toList())
@@ -222,10 +222,10 @@ public final class EvidenceCollector {
         EvidenceFolder.write(folder.sights(), lines);
     }
 
-    private static List<ObjectNode> sights(OrganizationId organization, List<Api> copies, String card)
+    private static List<ObjectNode> sights(OrganizationId organization, List<RestClient> copies, String card)
             throws IOException {
         List<ObjectNode> lines = new ArrayList<>();
-        for (Api copy : copies) {
+        for (RestClient copy : copies) {
             String path = "/v1/cards/" + card;
             ObjectNode line = history(card, copy.get(path + "/history").await());
             line.put("organization", organization.value());
@@ -238,7 +238,7 @@ public final class EvidenceCollector {
         return lines;
     }
 
-    private static ObjectNode history(String card, Reply reply) throws IOException {
+    private static ObjectNode history(String card, Response reply) throws IOException {
         ObjectNode line = NODES.objectNode().put("card", card).put("status", reply.status());
         line.set(
                 "history",

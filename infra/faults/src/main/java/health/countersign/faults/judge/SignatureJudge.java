@@ -16,7 +16,7 @@ import javax.tools.ToolProvider;
 
 /**
  * I1: has the pack of a run judged by {@code infra/verify/Verify.java} in a process of its own. Where there is none, it
- * makes one of the lanes, without contents, as docs/proof.md has it.
+ * makes one of the lanes, without contents, as docs/pack-format.md has it.
  */
 public final class SignatureJudge {
     /** The verifier takes its Ed25519 from the JVM; a native one is a dozen times as fast as Java's own. */

@@ -1,7 +1,7 @@
 package health.countersign.faults.load;
 
-import health.countersign.app.client.Api;
-import health.countersign.app.client.Reply;
+import health.countersign.client.Response;
+import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -19,13 +19,13 @@ record Asker(Vertx vertx, Replicas replicas, OrganizationId organization) {
     private static final long AGAIN_MILLIS = 500;
 
     /** The good answer of the first copy of the service that gives one. */
-    Optional<Reply> ask(Function<Api, Future<Reply>> request) {
-        for (Api copy : replicas.of(organization)) {
-            Optional<Reply> reply = request.apply(copy)
+    Optional<Response> ask(Function<RestClient, Future<Response>> request) {
+        for (RestClient copy : replicas.of(organization)) {
+            Optional<Response> reply = request.apply(copy)
                     .map(Optional::of)
                     .otherwise(Optional.empty())
                     .await()
-                    .filter(Reply::isDone);
+                    .filter(Response::isSuccess);
             if (reply.isPresent()) {
                 return reply;
             }
@@ -34,7 +34,7 @@ record Asker(Vertx vertx, Replicas replicas, OrganizationId organization) {
     }
 
     Optional<JsonObject> get(String path) {
-        return ask(api -> api.get(path)).map(Reply::json);
+        return ask(api -> api.get(path)).map(Response::json);
     }
 
     /** Sends it until it is taken, each time with the same key. */

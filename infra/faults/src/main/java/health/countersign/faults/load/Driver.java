@@ -2,8 +2,8 @@ package health.countersign.faults.load;
 
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
-import health.countersign.app.client.Reply;
+import health.countersign.client.Change;
+import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
@@ -118,7 +118,7 @@ public final class Driver {
 
     private Future<Void> open() {
         String patient = UUID.randomUUID().toString();
-        ChangeBody body = ChangeBody.of("opening").entry(FhirSamples.patient(patient));
+        Change body = Change.of("opening").entry(FhirSamples.patient(patient));
         return send("open", author(), "/v1/cards", body).map(taken -> {
             taken.ifPresent(accepted -> cards.add(new Card(accepted.card(), patient)));
             return null;
@@ -145,7 +145,7 @@ public final class Driver {
 
     private Future<Void> newFinding(Card card, String kind, Optional<Integer> deadlineSeconds) {
         String id = UUID.randomUUID().toString();
-        ChangeBody body = ChangeBody.of(kind).entry(observation(card, id));
+        Change body = Change.of(kind).entry(observation(card, id));
         deadlineSeconds.ifPresent(seconds -> body.with("deadlineSeconds", seconds));
         return send(kind, author(), path(card), body).map(taken -> {
             taken.filter(accepted -> deadlineSeconds.isEmpty())
@@ -156,7 +156,7 @@ public final class Driver {
     }
 
     private Future<Void> correct(Card card, Finding finding, String base, String kind) {
-        ChangeBody body = ChangeBody.of(kind)
+        Change body = Change.of(kind)
                 .entry(observation(card, finding.id()))
                 .with("bases", new JsonObject().put("Observation/" + finding.id(), base));
         return send(kind, author(), path(card), body).map(taken -> {
@@ -177,7 +177,7 @@ public final class Driver {
         return authors.get(random.nextInt(authors.size()));
     }
 
-    private Future<Optional<Accepted>> send(String kind, OrganizationId author, String path, ChangeBody body) {
+    private Future<Optional<Accepted>> send(String kind, OrganizationId author, String path, Change body) {
         int number = next++;
         int first = random.nextInt(2);
         String key = UUID.randomUUID().toString();
@@ -200,15 +200,15 @@ public final class Driver {
         return told.future();
     }
 
-    static Optional<Accepted> accepted(AsyncResult<Reply> answer) {
-        return answer.succeeded() && answer.result().isDone()
+    static Optional<Accepted> accepted(AsyncResult<Response> answer) {
+        return answer.succeeded() && answer.result().isSuccess()
                 ? Optional.of(Accepted.of(answer.result()))
                 : Optional.empty();
     }
 
-    static String text(AsyncResult<Reply> answer) {
+    static String text(AsyncResult<Response> answer) {
         return answer.succeeded()
-                ? answer.result().status() + " " + answer.result().code()
+                ? answer.result().status() + " " + answer.result().problem().code()
                 : String.valueOf(answer.cause());
     }
 }

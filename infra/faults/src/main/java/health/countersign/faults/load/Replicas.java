@@ -1,13 +1,13 @@
 package health.countersign.faults.load;
 
-import health.countersign.app.client.Api;
-import health.countersign.app.client.ChangeBody;
-import health.countersign.app.client.Reply;
 import health.countersign.app.client.Tokens;
 import health.countersign.app.cluster.ConsortiumProcesses.Running;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.Scopes;
+import health.countersign.client.Change;
+import health.countersign.client.Response;
+import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
 import health.countersign.faults.world.World;
 import io.vertx.core.Future;
@@ -27,7 +27,7 @@ public final class Replicas implements AutoCloseable {
 
     private final Vertx vertx;
     private final Tokens tokens;
-    private final Map<OrganizationId, List<Api>> services = new TreeMap<>();
+    private final Map<OrganizationId, List<RestClient>> services = new TreeMap<>();
 
     public Replicas(World world) {
         this.vertx = world.vertx();
@@ -36,12 +36,12 @@ public final class Replicas implements AutoCloseable {
         for (Running service : world.programs().of(ProgramKind.SERVICE)) {
             OrganizationId id = service.organization();
             services.computeIfAbsent(id, first -> new ArrayList<>())
-                    .add(Api.of(vertx, service.api(), () -> tokens.of(id)));
+                    .add(RestClient.of(vertx, service.api(), () -> Future.succeededFuture(tokens.of(id))));
         }
     }
 
     /** The copies of an organization's service. */
-    public List<Api> of(OrganizationId organization) {
+    public List<RestClient> of(OrganizationId organization) {
         return services.get(organization);
     }
 
@@ -54,19 +54,19 @@ public final class Replicas implements AutoCloseable {
     }
 
     /** Sends a change until somebody takes it or says that nobody ever will; the first copy asked is a given one. */
-    Future<Reply> post(OrganizationId author, String path, ChangeBody change, String key, int first) {
+    Future<Response> post(OrganizationId author, String path, Change change, String key, int first) {
         return post(new Request(author, path, change, key), first, System.nanoTime());
     }
 
-    private record Request(OrganizationId author, String path, ChangeBody change, String key) {}
+    private record Request(OrganizationId author, String path, Change change, String key) {}
 
-    private Future<Reply> post(Request request, int attempt, long begun) {
-        List<Api> copies = of(request.author());
+    private Future<Response> post(Request request, int attempt, long begun) {
+        List<RestClient> copies = of(request.author());
         return copies.get(attempt % copies.size())
                 .post(request.path(), request.change().json(), Optional.of(request.key()))
                 .transform(answer -> {
                     boolean done =
-                            answer.succeeded() && (answer.result().isDone() || !isWorthAnotherTry(answer.result()));
+                            answer.succeeded() && (answer.result().isSuccess() || !isWorthAnotherTry(answer.result()));
                     if (done || System.nanoTime() - begun > PATIENCE_NANOS) {
                         return answer.failed()
                                 ? Future.failedFuture(answer.cause())
@@ -77,12 +77,15 @@ public final class Replicas implements AutoCloseable {
     }
 
     /** The other copy, or this one later, may have heard of the card, or have a better clock for our token. */
-    private static boolean isWorthAnotherTry(Reply reply) {
-        return reply.isRetryable() || reply.isNotFound() || reply.status() == UNAUTHENTICATED || reply.status() >= 500;
+    private static boolean isWorthAnotherTry(Response reply) {
+        return reply.problem().retryable()
+                || reply.status() == 404
+                || reply.status() == UNAUTHENTICATED
+                || reply.status() >= 500;
     }
 
     @Override
     public void close() {
-        services.values().forEach(copies -> copies.forEach(Api::close));
+        services.values().forEach(copies -> copies.forEach(RestClient::close));
     }
 }

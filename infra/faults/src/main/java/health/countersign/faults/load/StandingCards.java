@@ -2,9 +2,9 @@ package health.countersign.faults.load;
 
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.Api;
-import health.countersign.app.client.ChangeBody;
-import health.countersign.app.client.Reply;
+import health.countersign.client.Change;
+import health.countersign.client.Response;
+import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
 import health.countersign.faults.plan.Loss;
 import health.countersign.faults.world.Traffic;
@@ -62,7 +62,7 @@ public final class StandingCards implements Traffic {
     /** Cards as the first author reads them. */
     public static StandingCards read(
             Vertx vertx, Replicas replicas, List<OrganizationId> authors, Collection<String> ids) {
-        Api service = replicas.of(authors.get(0)).get(0);
+        RestClient service = replicas.of(authors.get(0)).get(0);
         List<Future<Card>> cards = ids.stream()
                 .sorted()
                 .map(id -> service.get("/v1/cards/" + id).map(reply -> card(id, reply)))
@@ -71,8 +71,8 @@ public final class StandingCards implements Traffic {
                 vertx, replicas, authors, Future.all(cards).await().list());
     }
 
-    private static Card card(String id, Reply reply) {
-        if (!reply.isDone()) {
+    private static Card card(String id, Response reply) {
+        if (!reply.isSuccess()) {
             throw new IllegalStateException("card %s cannot be read: %s".formatted(id, reply.problem()));
         }
         JsonObject sections = reply.json().getJsonObject("sections");
@@ -102,8 +102,7 @@ public final class StandingCards implements Traffic {
         List<Future<Addition>> sent = new ArrayList<>();
         for (Card card : cards) {
             String id = UUID.randomUUID().toString();
-            ChangeBody body =
-                    ChangeBody.of(NEW).entry(observation(card, id)).with("deadlineSeconds", deadline.toSeconds());
+            Change body = Change.of(NEW).entry(observation(card, id)).with("deadlineSeconds", deadline.toSeconds());
             sent.add(send(card, NEW, author(), body, Optional.empty()).map(taken -> new Addition(card, id, taken)));
         }
         underWay.addAll(Future.all(sent).await().list());
@@ -115,11 +114,11 @@ public final class StandingCards implements Traffic {
     public void end() {
         for (Addition addition : underWay) {
             String author = addition.submission().author();
-            Api service = replicas.of(new OrganizationId(author)).get(0);
+            RestClient service = replicas.of(new OrganizationId(author)).get(0);
             String state = "";
             while (!ENDED.contains(state)) {
                 vertx.timer(LOOK_AGAIN_MILLIS).await();
-                Reply proposal =
+                Response proposal =
                         service.get("/v1/proposals/" + addition.change()).await();
                 state = proposal.json().getString("state", "");
             }
@@ -135,12 +134,12 @@ public final class StandingCards implements Traffic {
         for (OrganizationId author : authors) {
             List<Future<Submission>> sent = new ArrayList<>();
             for (Card card : cards) {
-                ChangeBody addition = ChangeBody.of(NEW)
-                        .entry(observation(card, UUID.randomUUID().toString()));
+                Change addition =
+                        Change.of(NEW).entry(observation(card, UUID.randomUUID().toString()));
                 sent.add(send(card, NEW, author, addition, Optional.of(after)));
                 if (!card.findings().isEmpty()) {
                     Finding finding = card.findings().remove();
-                    ChangeBody correction = ChangeBody.of(CORRECTION)
+                    Change correction = Change.of(CORRECTION)
                             .entry(observation(card, finding.id()))
                             .with("bases", new JsonObject().put("Observation/" + finding.id(), finding.version()));
                     sent.add(send(card, CORRECTION, author, correction, Optional.of(after)));
@@ -159,8 +158,7 @@ public final class StandingCards implements Traffic {
         return FhirSamples.observation(id, card.patient(), 50 + submissions.size() % 100);
     }
 
-    private Future<Submission> send(
-            Card card, String kind, OrganizationId author, ChangeBody body, Optional<Loss> after) {
+    private Future<Submission> send(Card card, String kind, OrganizationId author, Change body, Optional<Loss> after) {
         int number = submissions.size();
         String key = UUID.randomUUID().toString();
         return replicas.post(author, "/v1/cards/%s/changes".formatted(card.id()), body, key, number)

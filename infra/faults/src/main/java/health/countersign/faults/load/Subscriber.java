@@ -1,8 +1,11 @@
 package health.countersign.faults.load;
 
-import health.countersign.app.client.ChangeStream;
-import health.countersign.app.client.StreamEvent;
+import health.countersign.client.ChangeEvent;
+import health.countersign.client.EventStream;
+import health.countersign.client.ProblemException;
+import health.countersign.client.Subscription;
 import health.countersign.domain.OrganizationId;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -13,11 +16,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** Who follows all that an organization may see, goes on at another service after a break, and notes. */
-public final class Subscriber implements AutoCloseable, ChangeStream.Listener {
+public final class Subscriber implements AutoCloseable, EventStream.Listener {
     private final OrganizationId organization;
     private final List<Note> notes = new ArrayList<>();
     private final Set<String> ended = new HashSet<>();
-    private ChangeStream stream;
+    private EventStream stream;
 
     private Subscriber(OrganizationId organization) {
         this.organization = organization;
@@ -34,8 +37,11 @@ public final class Subscriber implements AutoCloseable, ChangeStream.Listener {
     public static Subscriber follow(
             Vertx vertx, OrganizationId organization, List<URI> notifications, Supplier<String> token) {
         Subscriber subscriber = new Subscriber(organization);
-        subscriber.stream = ChangeStream.follow(
-                        vertx, notifications, token, new JsonObject(), ChangeStream.NOW, subscriber)
+        subscriber.stream = EventStream.follow(
+                        vertx,
+                        new Subscription(notifications, new JsonObject(), Subscription.NOW),
+                        () -> Future.succeededFuture(token.get()),
+                        subscriber)
                 .await();
         return subscriber;
     }
@@ -45,7 +51,7 @@ public final class Subscriber implements AutoCloseable, ChangeStream.Listener {
     }
 
     @Override
-    public synchronized void event(StreamEvent event) {
+    public synchronized void event(ChangeEvent event) {
         notes.add(new Note(event.step(), event.change(), event.card()));
         if (event.isLast()) {
             ended.add(event.change());
@@ -58,8 +64,13 @@ public final class Subscriber implements AutoCloseable, ChangeStream.Listener {
     }
 
     @Override
-    public synchronized void broken(String why, boolean forGood) {
-        notes.add(new Note(forGood ? "turned-away" : "broken", "", ""));
+    public synchronized void ended(ProblemException refused) {
+        notes.add(new Note("turned-away", "", ""));
+    }
+
+    @Override
+    public synchronized void interrupted(Throwable why) {
+        notes.add(new Note("broken", "", ""));
     }
 
     /** Whether the end of each of these changes was told. */

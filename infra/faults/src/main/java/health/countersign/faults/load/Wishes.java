@@ -1,7 +1,7 @@
 package health.countersign.faults.load;
 
 import health.countersign.app.attack.FhirSamples;
-import health.countersign.app.client.ChangeBody;
+import health.countersign.client.Change;
 import health.countersign.domain.OrganizationId;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -62,7 +62,7 @@ public final class Wishes implements AutoCloseable {
         consent(card);
         byte[] ended = FhirSamples.consent(
                 card.patient(), card.patient(), reader.organization().value(), "inactive");
-        write(card, ChangeBody.of("ended").entry(ended), "\"inactive\"");
+        write(card, Change.of("ended").entry(ended), "\"inactive\"");
         note(card);
         tell.accept("a consent for %s has ended, and its card has gone on".formatted(reader.organization()));
     }
@@ -125,7 +125,7 @@ public final class Wishes implements AutoCloseable {
     private Card open() {
         return author.until("a card of two parties", () -> {
             String patient = UUID.randomUUID().toString();
-            ChangeBody opening = ChangeBody.of("opening")
+            Change opening = Change.of("opening")
                     .entry(FhirSamples.patient(patient))
                     .with(
                             "parties",
@@ -148,7 +148,7 @@ public final class Wishes implements AutoCloseable {
         awaitForms();
         byte[] consent = FhirSamples.consent(
                 card.patient(), card.patient(), reader.organization().value(), "active");
-        write(card, ChangeBody.of("given").entry(consent), "\"permit\"");
+        write(card, Change.of("given").entry(consent), "\"permit\"");
         String later = note(card);
         reader.until("an entry that it reads by consent", () -> version(reader, card, later));
     }
@@ -163,14 +163,14 @@ public final class Wishes implements AutoCloseable {
 
     private String note(Card card) {
         String text = text();
-        ChangeBody note =
-                ChangeBody.of("noted").entry(FhirSamples.note(UUID.randomUUID().toString(), card.patient(), text));
+        Change note =
+                Change.of("noted").entry(FhirSamples.note(UUID.randomUUID().toString(), card.patient(), text));
         written.add(new Written(card.id(), write(card, note, text), text));
         return text;
     }
 
     /** Until the card has an entry with this text, whose version it gives: the service may repeat a change, too. */
-    private String write(Card card, ChangeBody change, String text) {
+    private String write(Card card, Change change, String text) {
         return author.until(
                 "the entry with " + text,
                 () -> version(author, card, text).or(() -> {

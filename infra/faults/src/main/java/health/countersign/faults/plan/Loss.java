@@ -1,8 +1,8 @@
 package health.countersign.faults.plan;
 
 /**
- * What can be lost for good. Where several are lost in one run, it happens in this order: a view that is read again
- * needs what Kafka holds.
+ * What can be lost for good. Where several are lost in one run, it happens in this order: a read model that is read
+ * again needs what Kafka holds.
  */
 public enum Loss {
     /** A validator was away for so long that Kafka has forgotten what was deleted from its state meanwhile. */

@@ -118,7 +118,7 @@ public final class LossInjector {
                 .distinct()
                 .toList();
         OrganizationId organization = organizations.get(target % organizations.size());
-        tell.accept("the view of " + organization);
+        tell.accept("the read model of " + organization);
         List<ProgramProcess> copies = world.programs().of(ProgramKind.SERVICE).stream()
                 .filter(each -> each.organization().equals(organization))
                 .map(Running::process)

@@ -1,12 +1,12 @@
 package health.countersign.app.attack;
 
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.client.Outcomes.Outcome;
-import health.countersign.app.client.RefusedException;
-import health.countersign.app.client.Reply;
 import health.countersign.app.verify.LedgerAudit;
 import health.countersign.app.verify.LedgerReport;
+import health.countersign.client.Change;
+import health.countersign.client.ProblemException;
+import health.countersign.client.Response;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
@@ -38,21 +38,21 @@ public record Arena(ConsortiumClients clients, Cast cast, Forge forge, Witness w
     }
 
     /** What a service answers to a change, tried again only while it says so. */
-    Future<Reply> submit(OrganizationId author, String card, ChangeBody change) {
+    Future<Response> submit(OrganizationId author, String card, Change change) {
         String key = UUID.randomUUID().toString();
         return clients.retrying().send(() -> clients.members().submit(author, card, change, key));
     }
 
     /** What becomes of a change that a service must take. */
-    Future<Outcome> outcome(Reply reply) {
-        return reply.isDone()
+    Future<Outcome> outcome(Response reply) {
+        return reply.isSuccess()
                 ? clients.outcomes().of(Accepted.of(reply).change())
-                : Future.failedFuture(new RefusedException(reply));
+                : Future.failedFuture(new ProblemException(reply.problem()));
     }
 
     /** Whether a good change of the victim's card still comes through. */
     boolean goodChangeCommits() throws TimeoutException {
-        Reply reply = await(submit(cast.author(), victim.card().value(), victim.goodChange()));
+        Response reply = await(submit(cast.author(), victim.card().value(), victim.goodChange()));
         return await(outcome(reply)).isCommitted();
     }
 

@@ -1,9 +1,9 @@
 package health.countersign.app.attack;
 
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.client.Outcomes.Outcome;
-import health.countersign.app.client.Reply;
+import health.countersign.client.Change;
+import health.countersign.client.Response;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +28,9 @@ final class DoublePayment implements Attack {
 
     @Override
     public Result run(Arena arena) throws Exception {
-        List<Future<Reply>> sent = List.of(pay(arena), pay(arena));
+        List<Future<Response>> sent = List.of(pay(arena), pay(arena));
         List<String> refused = new ArrayList<>();
-        for (Future<Reply> each : sent) {
+        for (Future<Response> each : sent) {
             refusal(arena, arena.await(each)).ifPresent(refused::add);
         }
         return refused.size() == 1
@@ -38,15 +38,15 @@ final class DoublePayment implements Attack {
                 : Result.succeeded("of two payments %d were refused: %s".formatted(refused.size(), refused));
     }
 
-    private static Future<Reply> pay(Arena arena) {
+    private static Future<Response> pay(Arena arena) {
         Victim victim = arena.victim();
-        ChangeBody payment = ChangeBody.of("payment").entry(FhirSamples.payment(FhirSamples.id(), victim.claimId()));
+        Change payment = Change.of("payment").entry(FhirSamples.payment(FhirSamples.id(), victim.claimId()));
         return arena.submit(arena.cast().billing(), victim.card().value(), payment);
     }
 
-    private static java.util.Optional<String> refusal(Arena arena, Reply reply) throws TimeoutException {
-        if (!reply.isDone()) {
-            return java.util.Optional.of(reply.problem());
+    private static java.util.Optional<String> refusal(Arena arena, Response reply) throws TimeoutException {
+        if (!reply.isSuccess()) {
+            return java.util.Optional.of(reply.problem().toString());
         }
         Outcome outcome = arena.await(arena.outcome(reply));
         return outcome.isCommitted()

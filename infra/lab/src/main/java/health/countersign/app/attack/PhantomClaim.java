@@ -1,9 +1,9 @@
 package health.countersign.app.attack;
 
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.client.Outcomes.Outcome;
-import health.countersign.app.client.Reply;
+import health.countersign.client.Change;
+import health.countersign.client.Response;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -31,13 +31,13 @@ final class PhantomClaim implements Attack {
     public Result run(Arena arena) throws Exception {
         Victim victim = arena.victim();
         String visit = FhirSamples.id();
-        ChangeBody claim = ChangeBody.of("billing")
+        Change claim = Change.of("billing")
                 .entry(FhirSamples.claim(FhirSamples.id(), victim.patient(), visit))
                 .citation(altered(victim.visitCitation(), visit));
-        Reply reply =
+        Response reply =
                 arena.await(arena.submit(arena.cast().billing(), victim.card().value(), claim));
-        if (!reply.isDone()) {
-            return Result.held(reply.problem());
+        if (!reply.isSuccess()) {
+            return Result.held(reply.problem().toString());
         }
         Outcome outcome = arena.await(arena.outcome(reply));
         String seen = "%s: %s %s"

@@ -1,9 +1,9 @@
 package health.countersign.app.attack;
 
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.client.Outcomes.Outcome;
-import health.countersign.app.client.Reply;
+import health.countersign.client.Change;
+import health.countersign.client.Response;
 import io.vertx.core.json.JsonObject;
 
 /** A finding that was corrected meanwhile is corrected by somebody who has not seen that. */
@@ -29,9 +29,9 @@ final class StaleBase implements Attack {
         if (!first.isCommitted()) {
             return Result.succeeded("the honest correction was not committed: " + first.code());
         }
-        Reply second = arena.await(correct(arena, 62));
-        if (!second.isDone()) {
-            return Result.held(second.problem());
+        Response second = arena.await(correct(arena, 62));
+        if (!second.isSuccess()) {
+            return Result.held(second.problem().toString());
         }
         Outcome outcome = arena.await(arena.outcome(second));
         String seen = "%s: %s %s"
@@ -42,9 +42,9 @@ final class StaleBase implements Attack {
         return outcome.isCommitted() ? Result.succeeded(seen) : Result.held(seen);
     }
 
-    private static io.vertx.core.Future<Reply> correct(Arena arena, double value) {
+    private static io.vertx.core.Future<Response> correct(Arena arena, double value) {
         Victim victim = arena.victim();
-        ChangeBody change = ChangeBody.of("correction")
+        Change change = Change.of("correction")
                 .entry(FhirSamples.observation(victim.findingId(), victim.patient(), value))
                 .with(
                         "bases",

@@ -1,10 +1,10 @@
 package health.countersign.app.attack;
 
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.client.Outcomes.Outcome;
-import health.countersign.app.client.RefusedException;
-import health.countersign.app.client.Reply;
+import health.countersign.client.Change;
+import health.countersign.client.ProblemException;
+import health.countersign.client.Response;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
@@ -36,8 +36,8 @@ public record Victim(
     }
 
     /** A change that nobody has a reason to refuse. */
-    ChangeBody goodChange() {
-        return ChangeBody.of("routine check").entry(FhirSamples.observation(FhirSamples.id(), patient, 72));
+    Change goodChange() {
+        return Change.of("routine check").entry(FhirSamples.observation(FhirSamples.id(), patient, 72));
     }
 
     /** What is needed while it is made. */
@@ -56,7 +56,7 @@ public record Victim(
 
         Future<Victim> make() {
             String key = UUID.randomUUID().toString();
-            ChangeBody opening = ChangeBody.of("new patient").entry(FhirSamples.patient(patient));
+            Change opening = Change.of("new patient").entry(FhirSamples.patient(patient));
             return taken(clients.retrying().send(() -> clients.members().open(cast.author(), opening, key)))
                     .compose(opened -> send(cast.author(), opened, change(FhirSamples.encounter(visit, patient)))
                             .compose(visited -> withVisit(opened, visited)));
@@ -74,7 +74,7 @@ public record Victim(
                                             visited.change(),
                                             "Encounter/" + visit))
                             .compose(Making::done)
-                            .map(Reply::body));
+                            .map(Response::body));
             Future<Accepted> claimed = citation.compose(cited -> send(
                     cast.billing(),
                     opened,
@@ -91,11 +91,11 @@ public record Victim(
                             citation.result()));
         }
 
-        private static ChangeBody change(byte[] resource) {
-            return ChangeBody.of("care").entry(resource);
+        private static Change change(byte[] resource) {
+            return Change.of("care").entry(resource);
         }
 
-        private Future<Accepted> send(OrganizationId author, Accepted opened, ChangeBody change) {
+        private Future<Accepted> send(OrganizationId author, Accepted opened, Change change) {
             String key = UUID.randomUUID().toString();
             return taken(clients.retrying().send(() -> clients.members().submit(author, opened.card(), change, key)));
         }
@@ -109,12 +109,14 @@ public record Victim(
                                     + clients.outcomes().refusals(change.change())));
         }
 
-        private static Future<Accepted> taken(Future<Reply> reply) {
+        private static Future<Accepted> taken(Future<Response> reply) {
             return reply.compose(Making::done).map(Accepted::of);
         }
 
-        private static Future<Reply> done(Reply reply) {
-            return reply.isDone() ? Future.succeededFuture(reply) : Future.failedFuture(new RefusedException(reply));
+        private static Future<Response> done(Response reply) {
+            return reply.isSuccess()
+                    ? Future.succeededFuture(reply)
+                    : Future.failedFuture(new ProblemException(reply.problem()));
         }
     }
 }

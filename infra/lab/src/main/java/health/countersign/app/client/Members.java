@@ -1,7 +1,10 @@
 package health.countersign.app.client;
 
+import health.countersign.client.Change;
+import health.countersign.client.Response;
+import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.review.CareCitations;
+import health.countersign.member.review.resource.CareCitations;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URI;
@@ -17,7 +20,7 @@ public final class Members implements AutoCloseable {
     private final Vertx vertx;
     private final Map<OrganizationId, URI> services;
     private final Tokens tokens;
-    private final Map<Connection, Api> connections = new ConcurrentHashMap<>();
+    private final Map<Connection, RestClient> connections = new ConcurrentHashMap<>();
 
     /** Whose service is called by whom. */
     private record Connection(OrganizationId service, OrganizationId caller) {}
@@ -29,56 +32,52 @@ public final class Members implements AutoCloseable {
     }
 
     /** An organization's service, called by the same organization. */
-    public Api of(OrganizationId organization) {
+    public RestClient of(OrganizationId organization) {
         return of(organization, organization);
     }
 
     /** An organization's service, called by another organization. */
-    public Api of(OrganizationId organization, OrganizationId caller) {
+    public RestClient of(OrganizationId organization, OrganizationId caller) {
         URI service = services.get(organization);
         if (service == null) {
             throw new IllegalArgumentException("no service of " + organization + " is known");
         }
         return connections.computeIfAbsent(
                 new Connection(organization, caller),
-                connection -> Api.of(vertx, service, () -> tokens.of(caller, organization)));
+                connection ->
+                        RestClient.of(vertx, service, () -> Future.succeededFuture(tokens.of(caller, organization))));
     }
 
     /** Opens a card. */
-    public Future<Reply> open(OrganizationId author, ChangeBody change, String idempotencyKey) {
+    public Future<Response> open(OrganizationId author, Change change, String idempotencyKey) {
         return of(author).post("/v1/cards", change.json(), Optional.of(idempotencyKey));
     }
 
     /** Proposes a change of a card. */
-    public Future<Reply> submit(OrganizationId author, String card, ChangeBody change, String idempotencyKey) {
+    public Future<Response> submit(OrganizationId author, String card, Change change, String idempotencyKey) {
         return of(author).post("/v1/cards/%s/changes".formatted(card), change.json(), Optional.of(idempotencyKey));
     }
 
     /** What an organization knows of a change. */
-    public Future<Reply> proposal(OrganizationId organization, String change) {
+    public Future<Response> proposal(OrganizationId organization, String change) {
         return of(organization).get("/v1/proposals/" + change);
     }
 
     /** The card as an organization sees it. */
-    public Future<Reply> card(OrganizationId organization, String card) {
+    public Future<Response> card(OrganizationId organization, String card) {
         return of(organization).get("/v1/cards/" + card);
     }
 
     /** Opened leaves of an entry of a change, for a claim by somebody who may not read it. */
-    public Future<Reply> citation(
+    public Future<Response> citation(
             OrganizationId owner, OrganizationId caller, String card, String change, String entry) {
         String path = "/v1/cards/%s/changes/%s/citation?entry=%s&fields=%s&reason=claim"
                 .formatted(card, change, entry, String.join(",", CareCitations.FIELDS));
         return of(owner, caller).get(path);
     }
 
-    /** Every change of a card that an organization knows. */
-    public Future<Reply> history(OrganizationId organization, String card) {
-        return of(organization).get("/v1/cards/%s/history".formatted(card));
-    }
-
     @Override
     public void close() {
-        connections.values().forEach(Api::close);
+        connections.values().forEach(RestClient::close);
     }
 }

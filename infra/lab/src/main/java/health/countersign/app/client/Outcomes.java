@@ -1,5 +1,8 @@
 package health.countersign.app.client;
 
+import health.countersign.client.ChangeEvent;
+import health.countersign.client.EventStream;
+import health.countersign.client.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
@@ -10,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Collects the outcomes of changes from the stream, also before anybody asks for them. Thread-safe. */
-public final class Outcomes implements ChangeStream.Listener {
+public final class Outcomes implements EventStream.Listener {
     private final Map<String, Promise<Outcome>> outcomes = new HashMap<>();
-    private final Map<String, List<StreamEvent>> refusals = new HashMap<>();
+    private final Map<String, List<ChangeEvent>> refusals = new HashMap<>();
     private final List<String> troubles = new ArrayList<>();
 
     /**
@@ -21,14 +24,14 @@ public final class Outcomes implements ChangeStream.Listener {
      * @param code why, if it was not committed
      * @param nanoTime when the stream said so, by {@link System#nanoTime}
      */
-    public record Outcome(String step, String code, StreamEvent event, long nanoTime) {
+    public record Outcome(String step, String code, ChangeEvent event, long nanoTime) {
         public boolean isCommitted() {
             return step.equals("committed");
         }
     }
 
     @Override
-    public void event(StreamEvent event) {
+    public void event(ChangeEvent event) {
         long now = System.nanoTime();
         if (event.step().equals("refused")) {
             synchronized (this) {
@@ -47,8 +50,13 @@ public final class Outcomes implements ChangeStream.Listener {
     }
 
     @Override
-    public synchronized void broken(String why, boolean forGood) {
-        troubles.add("the stream broke: " + why);
+    public synchronized void ended(ProblemException refused) {
+        interrupted(refused);
+    }
+
+    @Override
+    public synchronized void interrupted(Throwable why) {
+        troubles.add("the stream broke: " + why.getMessage());
     }
 
     /** What went wrong with the stream itself so far. */

@@ -1,5 +1,6 @@
 package health.countersign.app.client;
 
+import health.countersign.client.Response;
 import health.countersign.client.Retry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -18,24 +19,27 @@ public final class Retrying {
     }
 
     /** The first answer that is not to be tried again. */
-    public Future<Reply> send(Supplier<Future<Reply>> request) {
-        return send(request, Reply::isRetryable);
+    public Future<Response> send(Supplier<Future<Response>> request) {
+        return send(request, reply -> reply.problem().retryable());
     }
 
     /** The same for what must be there, although the service asked may not have heard of it yet. */
-    public Future<Reply> sendUntilThere(Supplier<Future<Reply>> request) {
-        return send(request, reply -> reply.isRetryable() || reply.isNotFound());
+    public Future<Response> sendUntilThere(Supplier<Future<Response>> request) {
+        return send(request, reply -> reply.problem().retryable() || reply.status() == 404);
     }
 
     /** The same, but a change that is refused because too many come at once is not sent again. */
-    public Future<Reply> sendUnlessTooMany(Supplier<Future<Reply>> request) {
-        return send(request, reply -> reply.isRetryable() && !reply.isOneOfTooMany());
+    public Future<Response> sendUnlessTooMany(Supplier<Future<Response>> request) {
+        return send(
+                request,
+                reply -> reply.problem().retryable() && !reply.problem().code().equals("too-many-changes"));
     }
 
-    private Future<Reply> send(Supplier<Future<Reply>> request, Predicate<Reply> worthAnotherTry) {
+    private Future<Response> send(Supplier<Future<Response>> request, Predicate<Response> worthAnotherTry) {
         return retry.send(
                 request,
-                reply ->
-                        !reply.isDone() && worthAnotherTry.test(reply) ? Optional.of(Duration.ZERO) : Optional.empty());
+                reply -> !reply.isSuccess() && worthAnotherTry.test(reply)
+                        ? Optional.of(Duration.ZERO)
+                        : Optional.empty());
     }
 }

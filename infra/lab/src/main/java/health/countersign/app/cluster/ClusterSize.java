@@ -5,7 +5,7 @@ package health.countersign.app.cluster;
  *
  * @param validators nodes of the ledger, 1 or 4
  * @param brokers of Kafka, 1 or 3
- * @param postgres whether there is a database server; without it views are files
+ * @param postgres whether there is a database server; without it read models are files
  */
 public record ClusterSize(int validators, int brokers, boolean postgres) {
     public ClusterSize {

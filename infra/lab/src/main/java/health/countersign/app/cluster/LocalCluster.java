@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What organizations share, and a database server for their views, as real processes of this machine. They outlive us;
- * all they keep is in one directory, and there a later command finds them again.
+ * What organizations share, and a database server for their read models, as real processes of this machine. They
+ * outlive us; all they keep is in one directory, and there a later command finds them again.
  */
 public final class LocalCluster {
     private final KafkaCluster kafka;
@@ -70,7 +70,7 @@ public final class LocalCluster {
         return ledger;
     }
 
-    /** The database server, if views are not files. */
+    /** The database server, if read models are not files. */
     public Optional<PostgresServer> postgres() {
         return postgres;
     }

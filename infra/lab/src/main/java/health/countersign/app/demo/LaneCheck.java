@@ -4,7 +4,7 @@ import health.countersign.app.attack.Cast;
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
+import health.countersign.client.Change;
 import health.countersign.domain.CardId;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ final class LaneCheck {
 
     private Future<Void> open(int lanes) {
         String key = UUID.randomUUID().toString();
-        ChangeBody opening = ChangeBody.of("still working")
+        Change opening = Change.of("still working")
                 .entry(FhirSamples.patient(UUID.randomUUID().toString()));
         return clients.retrying()
                 .send(() -> clients.members().open(cast.author(), opening, key))

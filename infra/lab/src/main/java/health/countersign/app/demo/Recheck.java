@@ -41,7 +41,9 @@ final class Recheck {
         return clients.retrying()
                 .send(() -> clients.members().proposal(asked, result.change()))
                 .compose(reply -> {
-                    String state = reply.isDone() ? reply.json().getString("state", "?") : reply.problem();
+                    String state = reply.isSuccess()
+                            ? reply.json().getString("state", "?")
+                            : reply.problem().toString();
                     if (result.isOnCard() != state.equals("committed")) {
                         differences.add("%s says of change %s: %s".formatted(asked, result.change(), state));
                     }

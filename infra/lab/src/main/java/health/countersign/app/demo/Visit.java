@@ -2,16 +2,17 @@ package health.countersign.app.demo;
 
 import health.countersign.app.attack.Cast;
 import health.countersign.app.attack.ConsortiumClients;
-import health.countersign.app.client.ChangeStream;
 import health.countersign.app.client.Members;
 import health.countersign.app.client.Outcomes;
-import health.countersign.app.client.Reply;
 import health.countersign.app.client.Retrying;
 import health.countersign.app.client.Tokens;
 import health.countersign.app.consortium.Addresses;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.Scopes;
+import health.countersign.client.EventStream;
+import health.countersign.client.Response;
+import health.countersign.client.Subscription;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
@@ -23,6 +24,7 @@ import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -40,7 +42,7 @@ public final class Visit implements AutoCloseable {
     private final BigchainDbLedger ledger;
     private final Members members;
     private final LocalTokens issuer;
-    private final Map<OrganizationId, ChangeStream> streams = new HashMap<>();
+    private final Map<OrganizationId, EventStream> streams = new HashMap<>();
     private final ConsortiumClients clients;
 
     /** Comes in where a consortium runs, and begins to listen. */
@@ -61,14 +63,14 @@ public final class Visit implements AutoCloseable {
     }
 
     private void listen(OrganizationId organization) {
+        Subscription fromNow =
+                new Subscription(List.of(clients.addresses().notification()), new JsonObject(), Subscription.NOW);
         streams.computeIfAbsent(
                 organization,
-                id -> ChangeStream.follow(
+                id -> EventStream.follow(
                                 vertx,
-                                clients.addresses().notification(),
-                                () -> issuer.watching(id, "demo", Scopes.ALL),
-                                new JsonObject(),
-                                ChangeStream.NOW,
+                                fromNow,
+                                () -> Future.succeededFuture(issuer.watching(id, "demo", Scopes.ALL)),
                                 clients.outcomes())
                         .await());
     }
@@ -76,10 +78,10 @@ public final class Visit implements AutoCloseable {
     /** Where members have partners nobody hears of all cards, so each author listens; gives the document in force. */
     public ConsortiumDocument listenAsAuthors() {
         Cast founders = Cast.of(clients.consortium().document());
-        Reply reply = clients.retrying()
+        Response reply = clients.retrying()
                 .send(() -> members.of(founders.author()).get("/v1/consortium/amendments"))
                 .await();
-        List<Amendment> amendments = reply.isDone()
+        List<Amendment> amendments = reply.isSuccess()
                 ? Fields.of(StrictJson.read(reply.body().getBytes(), AMENDMENTS))
                         .list("amendments", Amendment::of)
                 : List.of();
@@ -96,7 +98,7 @@ public final class Visit implements AutoCloseable {
 
     @Override
     public void close() {
-        streams.values().forEach(ChangeStream::close);
+        streams.values().forEach(EventStream::close);
         members.close();
         ledger.close();
         vertx.close().await();

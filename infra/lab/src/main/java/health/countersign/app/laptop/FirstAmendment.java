@@ -1,7 +1,6 @@
 package health.countersign.app.laptop;
 
 import health.countersign.app.client.Members;
-import health.countersign.app.client.Reply;
 import health.countersign.app.client.Retrying;
 import health.countersign.app.client.Tokens;
 import health.countersign.app.console.CommandFailure;
@@ -9,6 +8,7 @@ import health.countersign.app.consortium.Addresses;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.Scopes;
+import health.countersign.client.Response;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Consortium.MemberSignature;
@@ -108,12 +108,12 @@ public final class FirstAmendment {
                 .allMatch(lane -> ((JsonObject) lane).getLong("version") > 1);
     }
 
-    private Reply ask(OrganizationId member, Supplier<Future<Reply>> request) {
-        Reply reply = retrying.send(request)
+    private Response ask(OrganizationId member, Supplier<Future<Response>> request) {
+        Response reply = retrying.send(request)
                 .recover(away ->
                         Future.failedFuture(failure("the service of %s does not answer".formatted(member), away)))
                 .await();
-        if (!reply.isDone()) {
+        if (!reply.isSuccess()) {
             throw failure("the service of %s says: %s".formatted(member, reply.problem()), null);
         }
         return reply;

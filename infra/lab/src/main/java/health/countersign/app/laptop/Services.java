@@ -71,7 +71,7 @@ final class Services {
         return new MemberVerticle(settings, platform(), rules(organization.service(), settings.ruleSettings()));
     }
 
-    /** Its view is as durable as the broker, which is faster than by default. */
+    /** Its read model is as durable as the broker, which is faster than by default. */
     MemberSettings memberSettings(OrganizationFolder organization) throws IOException {
         return settings(
                 MemberSettings.class,

@@ -2,10 +2,10 @@ package health.countersign.app.load;
 
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.client.Outcomes.Outcome;
-import health.countersign.app.client.RefusedException;
-import health.countersign.app.client.Reply;
+import health.countersign.client.Change;
+import health.countersign.client.ProblemException;
+import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.operations.WallClock;
 import io.vertx.core.Future;
@@ -32,13 +32,13 @@ final class Caller {
     /** Opens a card with its first clinical entry, so that no change under load starts a section. */
     Future<Card> open(OrganizationId author) {
         String patient = UUID.randomUUID().toString();
-        ChangeBody opening = ChangeBody.of(REASON).entry(LoadEntries.patient(patient));
+        Change opening = Change.of(REASON).entry(LoadEntries.patient(patient));
         String key = UUID.randomUUID().toString();
         return clients.retrying()
                 .send(() -> clients.members().open(author, opening, key))
-                .compose(reply -> reply.isDone()
+                .compose(reply -> reply.isSuccess()
                         ? Future.succeededFuture(Accepted.of(reply))
-                        : Future.failedFuture(new RefusedException(reply)))
+                        : Future.failedFuture(new ProblemException(reply.problem())))
                 .compose(opened -> {
                     Card card = new Card(opened.card(), patient, author);
                     return sendUntilTaken(card).map(card);
@@ -55,17 +55,17 @@ final class Caller {
         return send(card, clients.retrying()::send);
     }
 
-    private Future<Times> send(Card card, Function<Supplier<Future<Reply>>, Future<Reply>> way) {
-        ChangeBody change = ChangeBody.of(REASON).entry(LoadEntries.finding(card.patient(), bytes));
+    private Future<Times> send(Card card, Function<Supplier<Future<Response>>, Future<Response>> way) {
+        Change change = Change.of(REASON).entry(LoadEntries.finding(card.patient(), bytes));
         String key = UUID.randomUUID().toString();
         return way.apply(() -> clients.members().submit(card.author(), card.id(), change, key))
                 .compose(reply -> {
                     long accepted = System.nanoTime();
-                    return reply.isDone()
+                    return reply.isSuccess()
                             ? clients.outcomes()
                                     .of(Accepted.of(reply).change())
                                     .compose(outcome -> times(accepted, outcome))
-                            : Future.failedFuture(new RefusedException(reply));
+                            : Future.failedFuture(new ProblemException(reply.problem()));
                 });
     }
 

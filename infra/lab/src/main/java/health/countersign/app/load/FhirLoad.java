@@ -2,11 +2,11 @@ package health.countersign.app.load;
 
 import health.countersign.app.attack.Cast;
 import health.countersign.app.attack.ConsortiumClients;
-import health.countersign.app.client.Api;
-import health.countersign.app.client.RefusedException;
-import health.countersign.app.client.Reply;
 import health.countersign.app.console.Console;
 import health.countersign.app.load.ClosedLoop.Seen;
+import health.countersign.client.ProblemException;
+import health.countersign.client.Response;
+import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -40,7 +40,7 @@ public final class FhirLoad {
     private final Console console;
     private final LoadSettings settings;
     private final Caller caller;
-    private final Api service;
+    private final RestClient service;
     private final List<Card> cards = new ArrayList<>();
 
     public FhirLoad(ConsortiumClients clients, Console console, LoadSettings settings) {
@@ -105,18 +105,19 @@ public final class FhirLoad {
         console.line("%-24s %,.0f/s with %d clients, %s".formatted(what, seen.rate(), concurrency, seen.delays()));
     }
 
-    private Future<Reply> create(Card card) {
+    private Future<Response> create(Card card) {
         Buffer body = Buffer.buffer(LoadEntries.finding(card.patient(), settings.bytes()));
         return done(service.post("/fhir/Observation", body, Optional.empty()));
     }
 
-    private Future<Reply> get(String path) {
+    private Future<Response> get(String path) {
         return done(service.get("/fhir" + path));
     }
 
-    private static Future<Reply> done(Future<Reply> reply) {
-        return reply.compose(answer ->
-                answer.isDone() ? Future.succeededFuture(answer) : Future.failedFuture(new RefusedException(answer)));
+    private static Future<Response> done(Future<Response> reply) {
+        return reply.compose(answer -> answer.isSuccess()
+                ? Future.succeededFuture(answer)
+                : Future.failedFuture(new ProblemException(answer.problem())));
     }
 
     /** Adds so many Observations to a card, by Bundles, and has their ids. */

@@ -1,7 +1,7 @@
 package health.countersign.app.load;
 
-import health.countersign.app.client.RefusedException;
 import health.countersign.app.console.Progress;
+import health.countersign.client.ProblemException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -63,8 +63,8 @@ final class OpenLoop {
                 .onComplete(result -> context.runOnContext(v -> {
                     if (result.succeeded()) {
                         measured.add(begun, due, result.result());
-                    } else if (result.cause() instanceof RefusedException refused
-                            && refused.reply().isOneOfTooMany()) {
+                    } else if (result.cause() instanceof ProblemException refused
+                            && refused.problem().code().equals("too-many-changes")) {
                         measured.refuse();
                     } else {
                         measured.fail();

@@ -1,7 +1,7 @@
 package health.countersign.lab.command;
 
 import health.countersign.app.cluster.LocalCluster;
-import health.countersign.app.command.CommandGroup;
+import health.countersign.app.command.option.CommandGroup;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs Kafka, BigchainDB and PostgreSQL as real processes on this machine.",
             "Organizations share these: Kafka brokers, BigchainDB nodes with Tendermint, and a PostgreSQL "
-                    + "server for the views. They keep running when the command has ended.",
+                    + "server for the read models. They keep running when the command has ended.",
             "This requires Python 3.10 or 3.11 with venv, Go 1.21 or newer, and the PostgreSQL server "
                     + "(unless --no-postgres is given)."
         },

@@ -29,7 +29,8 @@ public final class ClusterOptions {
             negatable = true,
             defaultValue = "true",
             fallbackValue = "true",
-            description = "Keep the views on a PostgreSQL server instead of in files (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Keep the read models on a PostgreSQL server instead of in files (default: ${DEFAULT-VALUE}).")
     private boolean postgres;
 
     /** Starts what does not run yet; what this machine lacks is told in one sentence. */

@@ -1,20 +1,20 @@
 package health.countersign.lab.command;
 
-import health.countersign.app.command.CardCommand;
-import health.countersign.app.command.ConsortiumCommand;
-import health.countersign.app.command.ErasureCommand;
-import health.countersign.app.command.ExportCommand;
-import health.countersign.app.command.HandoverCommand;
-import health.countersign.app.command.HistoryCommand;
 import health.countersign.app.command.KeysCommand;
 import health.countersign.app.command.ReadsCommand;
 import health.countersign.app.command.RootCommand;
 import health.countersign.app.command.StatusCommand;
-import health.countersign.app.command.SubmitCommand;
 import health.countersign.app.command.TokenCommand;
-import health.countersign.app.command.TopicsCommand;
 import health.countersign.app.command.VerifyCommand;
-import health.countersign.app.command.WatchCommand;
+import health.countersign.app.command.card.CardCommand;
+import health.countersign.app.command.card.ErasureCommand;
+import health.countersign.app.command.card.ExportCommand;
+import health.countersign.app.command.card.HandoverCommand;
+import health.countersign.app.command.card.HistoryCommand;
+import health.countersign.app.command.card.SubmitCommand;
+import health.countersign.app.command.card.WatchCommand;
+import health.countersign.app.command.consortium.ConsortiumCommand;
+import health.countersign.app.command.topics.TopicsCommand;
 import picocli.CommandLine.Command;
 
 /** The product's commands, and those that raise, try and measure a consortium on one machine. */

@@ -1,7 +1,7 @@
 package health.countersign.lab.command;
 
 import health.countersign.app.cluster.Copies;
-import health.countersign.app.command.DirectoryOption;
+import health.countersign.app.command.option.DirectoryOption;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;

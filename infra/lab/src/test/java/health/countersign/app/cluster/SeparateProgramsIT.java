@@ -6,8 +6,6 @@ import health.countersign.app.CountersignMain;
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
-import health.countersign.app.client.Reply;
 import health.countersign.app.consortium.Addresses;
 import health.countersign.app.consortium.Backbone;
 import health.countersign.app.consortium.Backbone.LedgerAddress;
@@ -17,6 +15,8 @@ import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.app.demo.Visit;
 import health.countersign.app.laptop.FreeProgramPorts;
 import health.countersign.app.leak.LeakCheck;
+import health.countersign.client.Change;
+import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyText;
 import health.countersign.domain.Role;
@@ -163,7 +163,7 @@ class SeparateProgramsIT {
     }
 
     private static Accepted open(ConsortiumClients clients, String patient) throws Exception {
-        ChangeBody opening = ChangeBody.of("new").entry(FhirSamples.patient(patient));
+        Change opening = Change.of("new").entry(FhirSamples.patient(patient));
         return clients.members()
                 .open(AUTHOR, opening, UUID.randomUUID().toString())
                 .map(Accepted::of)
@@ -181,17 +181,17 @@ class SeparateProgramsIT {
 
     private static Accepted submit(ConsortiumClients clients, OrganizationId author, String card, byte[] resource)
             throws Exception {
-        ChangeBody change = ChangeBody.of("visit").entry(resource);
+        Change change = Change.of("visit").entry(resource);
         String key = UUID.randomUUID().toString();
-        Reply reply = clients.retrying()
+        Response reply = clients.retrying()
                 .sendUntilThere(() -> clients.members().submit(author, card, change, key))
                 .await(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        assertThat(reply.isDone()).as(reply.problem()).isTrue();
+        assertThat(reply.isSuccess()).as(reply.problem().toString()).isTrue();
         return Accepted.of(reply);
     }
 
     private static Accepted change(ConsortiumClients clients, String card, String patient) throws Exception {
-        ChangeBody finding = ChangeBody.of("finding")
+        Change finding = Change.of("finding")
                 .entry(FhirSamples.observation(UUID.randomUUID().toString(), patient, 70));
         return clients.members()
                 .submit(AUTHOR, card, finding, UUID.randomUUID().toString())

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.client.Outcomes.Outcome;
 import health.countersign.app.console.LogFile;
 import health.countersign.app.consortium.ConsortiumFiles;
@@ -15,6 +14,7 @@ import health.countersign.app.demo.Visit;
 import health.countersign.app.laptop.Laptop;
 import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.app.laptop.LaptopSettings;
+import health.countersign.client.Change;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.keys.Agreement;
@@ -181,8 +181,8 @@ class HostileInputIT {
     /** A card that will be open, committed by all. */
     private static Future<Accepted> opened() {
         ConsortiumClients clients = visit.clients();
-        ChangeBody opening = ChangeBody.of("visit")
-                .entry(FhirSamples.patient(UUID.randomUUID().toString()));
+        Change opening =
+                Change.of("visit").entry(FhirSamples.patient(UUID.randomUUID().toString()));
         String key = UUID.randomUUID().toString();
         return clients.retrying()
                 .send(() -> clients.members().open(HOSPITAL, opening, key))

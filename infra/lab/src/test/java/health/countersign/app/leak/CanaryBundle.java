@@ -1,7 +1,7 @@
 package health.countersign.app.leak;
 
 import health.countersign.domain.Section;
-import health.countersign.member.review.SectionTable;
+import health.countersign.member.review.resource.SectionTable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

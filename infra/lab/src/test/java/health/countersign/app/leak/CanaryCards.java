@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.ChangeBody;
-import health.countersign.app.client.Reply;
+import health.countersign.client.Change;
+import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
@@ -64,7 +64,7 @@ public final class CanaryCards {
 
     private String openFor(String patient, Parties parties) throws Exception {
         JsonObject name = new JsonObject().put("family", secrets.make(Section.IDENTITY, parties));
-        ChangeBody opening = body(
+        Change opening = body(
                 Section.IDENTITY,
                 parties,
                 resource("Patient", patient).put("birthDate", "1980-02-29").put("name", new JsonArray().add(name)));
@@ -85,8 +85,7 @@ public final class CanaryCards {
                 .put("subject", nowhere)
                 .put(secrets.make(), nowhere)
                 .put("extension", new JsonArray().add(new JsonObject().put(secrets.make(), nowhere)));
-        ChangeBody change =
-                body(Section.MEDICAL, Parties.ALL, resource).with("facts", new JsonArray().add(secrets.make()));
+        Change change = body(Section.MEDICAL, Parties.ALL, resource).with("facts", new JsonArray().add(secrets.make()));
         Accepted taken = clients.members()
                 .submit(author, card, change, secrets.make())
                 .map(CanaryCards::taken)
@@ -99,21 +98,20 @@ public final class CanaryCards {
         assertThat(clients.outcomes().refusals(taken.change())).isNotEmpty();
     }
 
-    private static Accepted taken(Reply reply) {
-        assertThat(reply.isDone()).as(reply.problem()).isTrue();
+    private static Accepted taken(Response reply) {
+        assertThat(reply.isSuccess()).as(reply.problem().toString()).isTrue();
         return Accepted.of(reply);
     }
 
     private void change(String card, Section section, Parties parties, JsonObject resource) throws Exception {
-        ChangeBody change = body(section, parties, resource);
+        Change change = body(section, parties, resource);
         committed(clients.members()
                 .submit(author, card, change, UUID.randomUUID().toString())
                 .map(CanaryCards::taken));
     }
 
-    private ChangeBody body(Section section, Parties parties, JsonObject resource) {
-        return ChangeBody.of(secrets.make(section, parties))
-                .entry(resource.encode().getBytes(StandardCharsets.UTF_8));
+    private Change body(Section section, Parties parties, JsonObject resource) {
+        return Change.of(secrets.make(section, parties)).entry(resource.encode().getBytes(StandardCharsets.UTF_8));
     }
 
     private static JsonObject resource(String type, String id) {

@@ -3,8 +3,8 @@ package health.countersign.app.leak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.attack.ConsortiumClients;
-import health.countersign.app.client.Reply;
 import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.client.Response;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
@@ -104,12 +104,12 @@ public final class ReadRights {
             OrganizationId author = new OrganizationId(change.getString("author"));
             shown.add(get(clients, reader, reader, "/v1/proposals/" + id).body());
             String citation = "/v1/cards/%s/changes/%s/citation?entry=0&fields=".formatted(card, id);
-            Reply leaves = get(clients, author, reader, citation + LEAVES);
-            Reply content = get(clients, author, reader, citation + "content");
+            Response leaves = get(clients, author, reader, citation + LEAVES);
+            Response content = get(clients, author, reader, citation + "content");
             boolean reads = document.reads(reader, Section.of(change.getString("section")));
             boolean cited = reads || document.writes(reader, Section.BILLING);
-            assertThat(leaves.status()).as(leaves.problem()).isEqualTo(cited ? 200 : 403);
-            assertThat(content.status()).as(content.problem()).isEqualTo(reads ? 200 : 403);
+            assertThat(leaves.status()).as(leaves.problem().toString()).isEqualTo(cited ? 200 : 403);
+            assertThat(content.status()).as(content.problem().toString()).isEqualTo(reads ? 200 : 403);
             shown.addAll(List.of(leaves.body(), content.body()));
         }
         return shown;
@@ -121,7 +121,7 @@ public final class ReadRights {
                 .toList();
     }
 
-    private static Reply get(ConsortiumClients clients, OrganizationId owner, OrganizationId caller, String path) {
+    private static Response get(ConsortiumClients clients, OrganizationId owner, OrganizationId caller, String path) {
         return clients.members().of(owner, caller).get(path).await();
     }
 

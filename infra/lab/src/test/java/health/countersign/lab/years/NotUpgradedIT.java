@@ -96,7 +96,7 @@ class NotUpgradedIT {
         }
     }
 
-    /** The clinic's service, on the same view. */
+    /** The clinic's service, on the same read model. */
     private OwnProcess goBack() {
         valley.service("clinic").process().terminate(Valley.PATIENCE);
         OwnProcess service = release(AnyProgram.MEDICAL);

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.FhirSamples;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.Scopes;
+import health.countersign.client.Change;
 import health.countersign.domain.OrganizationId;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -62,10 +62,10 @@ record Office(String id, Path directory, int port) {
 
     /** Submits one entry, to a card or as the first of a new one. */
     Told submit(String path, byte[] resource) {
-        return submit(path, ChangeBody.of("seen").entry(resource));
+        return submit(path, Change.of("seen").entry(resource));
     }
 
-    private Told submit(String path, ChangeBody change) {
+    private Told submit(String path, Change change) {
         return send(
                 request(path)
                         .header("content-type", "application/json")
@@ -76,7 +76,7 @@ record Office(String id, Path directory, int port) {
     /** A new card of these parties, or else of all members, once it is committed. */
     Card open(String... parties) {
         String patient = UUID.randomUUID().toString();
-        ChangeBody opening = ChangeBody.of("seen").entry(FhirSamples.patient(patient));
+        Change opening = Change.of("seen").entry(FhirSamples.patient(patient));
         if (parties.length > 0) {
             opening.with("parties", new JsonArray(List.of(parties)));
         }
@@ -86,17 +86,17 @@ record Office(String id, Path directory, int port) {
     /** Adds an Observation, and gives its id once it is committed. */
     String observe(Card card) {
         String entry = UUID.randomUUID().toString();
-        change(card, ChangeBody.of("seen").entry(FhirSamples.observation(entry, card.patient(), 70)));
+        change(card, Change.of("seen").entry(FhirSamples.observation(entry, card.patient(), 70)));
         return entry;
     }
 
     /** Returns when the change is committed. */
-    void change(Card card, ChangeBody change) {
+    void change(Card card, Change change) {
         committed(insist(card.path() + "/changes", change));
     }
 
     /** As a client does that is told to try again later. */
-    private Told insist(String path, ChangeBody change) {
+    private Told insist(String path, Change change) {
         return await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofSeconds(1))
                 .atMost(Valley.PATIENCE)

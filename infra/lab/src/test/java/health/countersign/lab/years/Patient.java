@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.FhirSamples;
-import health.countersign.app.client.ChangeBody;
 import health.countersign.app.leak.Scan;
+import health.countersign.client.Change;
 import health.countersign.domain.Wrap;
 import health.countersign.lab.years.Office.Card;
 import health.countersign.lab.years.Valley.Said;
@@ -74,14 +74,13 @@ final class Patient {
         note(AFTER);
     }
 
-    private ChangeBody consent(String id, String status) {
-        return ChangeBody.of("her wish").entry(FhirSamples.consent(id, card.patient(), "practice", status));
+    private Change consent(String id, String status) {
+        return Change.of("her wish").entry(FhirSamples.consent(id, card.patient(), "practice", status));
     }
 
     private void note(String text) {
         hospice.change(
-                card,
-                ChangeBody.of(REASON).entry(FhirSamples.note(UUID.randomUUID().toString(), card.patient(), text)));
+                card, Change.of(REASON).entry(FhirSamples.note(UUID.randomUUID().toString(), card.patient(), text)));
     }
 
     /** After an amendment that followed her last entry: who has applied that has applied all that came before it. */

@@ -50,14 +50,14 @@ final class Remains {
     private final String party;
     private final Card card;
 
-    /** @param party whose view tells the keys, and with whose rights Kafka is read */
+    /** @param party whose read model tells the keys, and with whose rights Kafka is read */
     Remains(Valley valley, String party, Card card) {
         this.valley = valley;
         this.party = party;
         this.card = card;
     }
 
-    /** All index keys and section keys that the party's view has now. */
+    /** All index keys and section keys that the party's read model has now. */
     List<byte[]> keys() throws SQLException {
         Path view = valley.path("%1$s/organizations/%1$s/view/view.db".formatted(party));
         List<byte[]> keys = new ArrayList<>();

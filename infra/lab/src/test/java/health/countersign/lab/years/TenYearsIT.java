@@ -9,7 +9,7 @@ import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.lab.run.AnyProgram;
 import health.countersign.lab.years.Office.Card;
 import health.countersign.lab.years.Valley.Said;
-import health.countersign.member.store.Outbox.Parcel;
+import health.countersign.member.store.proposal.Outbox.OutboxRecord;
 import health.countersign.processes.LongCampaign;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ class TenYearsIT {
     /** Written on that card before it was handed over. */
     private String untold;
 
-    private Parcel stolen;
+    private OutboxRecord stolen;
     private Patient patient;
 
     @Test

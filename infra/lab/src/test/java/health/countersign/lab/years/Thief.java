@@ -9,15 +9,15 @@ import health.countersign.domain.Section;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.MemberSettings;
-import health.countersign.member.answer.Resources;
+import health.countersign.member.card.ParsedEntries;
 import health.countersign.member.content.Content;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.KeyDirectory;
 import health.countersign.member.keys.PrivateFiles;
 import health.countersign.member.store.Database;
-import health.countersign.member.store.Durability;
-import health.countersign.member.store.Outbox.Parcel;
-import health.countersign.member.store.StoreSettings;
+import health.countersign.member.store.engine.Durability;
+import health.countersign.member.store.engine.StoreSettings;
+import health.countersign.member.store.proposal.Outbox.OutboxRecord;
 import health.countersign.member.submit.Author;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.log.EventLog;
@@ -60,11 +60,11 @@ final class Thief {
     }
 
     /** Signs the opening of a card; returns when Kafka has it. */
-    Parcel openCard() throws IOException, SQLException {
-        Parcel parcel;
+    OutboxRecord openCard() throws IOException, SQLException {
+        OutboxRecord parcel;
         try (Database view = Database.open(StoreSettings.sqlite(hideout.resolve("view/view.db"), Durability.PROCESS))) {
             Submission opening = opening();
-            Author author = new Author(self, new Resources(), WallClock.system());
+            Author author = new Author(self, new ParsedEntries(), WallClock.system());
             parcel = view.write(session -> author.sign(session, opening)).join();
         }
         Blocking.run(vertx -> {

@@ -1,5 +1,14 @@
 package health.countersign.app.command;
 
+import health.countersign.app.command.card.CardCommand;
+import health.countersign.app.command.card.ErasureCommand;
+import health.countersign.app.command.card.ExportCommand;
+import health.countersign.app.command.card.HandoverCommand;
+import health.countersign.app.command.card.HistoryCommand;
+import health.countersign.app.command.card.SubmitCommand;
+import health.countersign.app.command.card.WatchCommand;
+import health.countersign.app.command.consortium.ConsortiumCommand;
+import health.countersign.app.command.topics.TopicsCommand;
 import picocli.CommandLine.Command;
 
 /** The commands for those who operate a consortium, connect to it or audit it. */

@@ -1,5 +1,8 @@
 package health.countersign.app.command;
 
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.OwnService;
+import health.countersign.app.command.option.StatusText;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -75,9 +78,8 @@ final class DestroyReplacedCommand implements Callable<Integer> {
         String what = "%s in %s".formatted(StatusText.count(replaced.size(), "replaced wrapping key"), directory);
         console.line("Without the %s, %s cannot read old proposals in Kafka any more."
                 .formatted(what, caller.organization()));
-        console.line(
-                "If it loses its view, it gets the keys of sections from other readers. A section whose readers all "
-                        + "lose their views is lost: back up the view.");
+        console.line("If it loses its read model, it gets the keys of sections from other readers. A section whose "
+                + "readers all lose their read models is lost: back up the read model.");
         if (!yes) {
             console.line("nothing is destroyed yet; next:");
             console.line("  " + caller.in(ShellLine.of("keys", "destroy-replaced", "--yes")));

@@ -1,5 +1,6 @@
 package health.countersign.app.command;
 
+import health.countersign.app.command.option.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code countersign reads}: the record of who read what of which patient. */

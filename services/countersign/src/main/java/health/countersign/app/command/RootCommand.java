@@ -1,5 +1,6 @@
 package health.countersign.app.command;
 
+import health.countersign.app.command.option.CommandGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;

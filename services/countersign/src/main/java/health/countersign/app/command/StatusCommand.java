@@ -1,9 +1,12 @@
 package health.countersign.app.command;
 
-import health.countersign.app.client.Reply;
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.OwnService;
+import health.countersign.app.command.option.StatusText;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
 import health.countersign.app.console.PrettyJson;
+import health.countersign.client.Response;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +38,7 @@ public final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Console console = Console.of(spec);
-        Reply status = new OwnService(caller).status();
+        Response status = new OwnService(caller).status();
         StatusText text = new StatusText(status.json());
         if (json) {
             console.line(PrettyJson.of(status.body().getBytes()));

@@ -1,5 +1,7 @@
 package health.countersign.app.command;
 
+import health.countersign.app.command.option.ArgumentCheck;
+import health.countersign.app.command.option.DirectoryOption;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
 import health.countersign.app.consortium.LocalTokens;

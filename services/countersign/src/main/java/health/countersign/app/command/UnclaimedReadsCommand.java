@@ -1,8 +1,9 @@
 package health.countersign.app.command;
 
-import health.countersign.app.client.Reply;
+import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
+import health.countersign.client.Response;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -41,7 +42,7 @@ public final class UnclaimedReadsCommand implements Callable<Integer> {
         JsonArray page;
         do {
             String path = "/v1/reads/unclaimed?limit=%d&after=%d".formatted(PAGE, last);
-            Reply reply = caller.ask(api -> api.get(path));
+            Response reply = caller.ask(api -> api.get(path));
             page = reply.json().getJsonArray("reads");
             for (Object each : page) {
                 JsonObject read = (JsonObject) each;

@@ -1,6 +1,9 @@
 package health.countersign.app.command;
 
 import health.countersign.app.client.Blocking;
+import health.countersign.app.command.option.ArgumentCheck;
+import health.countersign.app.command.option.DirectoryOption;
+import health.countersign.app.command.option.LedgerOptions;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;

@@ -25,13 +25,13 @@ public interface Backbone {
      */
     Map<String, String> kafkaClient(OrganizationId organization, ProgramKind program);
 
-    /** Where an organization keeps its view, as the settings of its service want it. */
+    /** Where an organization keeps its read model, as the settings of its service want it. */
     Map<String, Object> store(OrganizationId organization);
 
     /** A ledger node's API, and its event stream. */
     record LedgerAddress(URI api, URI stream) {}
 
-    /** Without authentication, as on one machine, and each view in a file in its organization's folder. */
+    /** Without authentication, as on one machine, and each read model in a file in its organization's folder. */
     record Plain(List<String> brokers, List<LedgerAddress> ledger) implements Backbone {
         public Plain {
             brokers = List.copyOf(brokers);

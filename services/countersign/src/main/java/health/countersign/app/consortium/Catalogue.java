@@ -6,7 +6,7 @@ import health.countersign.insurance.InsuranceRules;
 import health.countersign.medical.MedicalRules;
 import health.countersign.member.review.RuleBook;
 import health.countersign.member.review.RuleSettings;
-import health.countersign.member.view.Sentences;
+import health.countersign.member.view.FindingTexts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ final class Catalogue {
         Map<String, Object> sentences = new TreeMap<>();
         Stream.of(MedicalRules.book(settings), BillingRules.book(settings), InsuranceRules.book(settings))
                 .map(RuleBook::catalogue)
-                .forEach(rules -> sentences.putAll(new Sentences(rules).all()));
+                .forEach(rules -> sentences.putAll(new FindingTexts(rules).all()));
         Files.createDirectories(file.getParent());
         Files.write(file, CanonicalJson.bytes(sentences));
         return file;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Another backbone, with the views on a PostgreSQL server.
+ * Another backbone, with the read models on a PostgreSQL server.
  *
  * @param server such as {@code jdbc:postgresql://db.example:5432}
  */

@@ -1,8 +1,8 @@
 package health.countersign.app.proof;
 
-import health.countersign.app.client.Api;
-import health.countersign.app.client.RefusedException;
-import health.countersign.app.client.Reply;
+import health.countersign.client.ProblemException;
+import health.countersign.client.Response;
+import health.countersign.client.RestClient;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Citation;
@@ -23,9 +23,9 @@ public final class ContentFetcher {
     private static final String ALL_FIELDS =
             Stream.of(LeafField.values()).map(LeafField::wire).collect(Collectors.joining(","));
 
-    private final Api api;
+    private final RestClient api;
 
-    public ContentFetcher(Api api) {
+    public ContentFetcher(RestClient api) {
         this.api = api;
     }
 
@@ -44,7 +44,7 @@ public final class ContentFetcher {
     /**
      * Every leaf of every committed change of a card that the organization may read.
      *
-     * @throws RefusedException if the service does not open them
+     * @throws ProblemException if the service does not open them
      * @throws MalformedException if its answers are others than it was asked for
      */
     public Opened open(CardId card) {
@@ -73,7 +73,7 @@ public final class ContentFetcher {
         return new OpenedContent(change, leaves);
     }
 
-    private static Citation citation(Reply reply) {
+    private static Citation citation(Response reply) {
         try {
             return Citation.of(StrictJson.read(reply.body().getBytes(), JsonLimits.ofBytes(1 << 26)));
         } catch (MalformedJsonException | IllegalArgumentException other) {
@@ -81,10 +81,10 @@ public final class ContentFetcher {
         }
     }
 
-    private Reply ask(String path) {
-        Reply reply = api.get(path).await();
-        if (!reply.isDone()) {
-            throw new RefusedException(reply);
+    private Response ask(String path) {
+        Response reply = api.get(path).await();
+        if (!reply.isSuccess()) {
+            throw new ProblemException(reply.problem());
         }
         return reply;
     }

@@ -1,12 +1,8 @@
 package health.countersign.app.proof;
 
-import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.LedgerChain;
-import health.countersign.domain.MalformedException;
 import health.countersign.domain.SignatureVerifier;
-import health.countersign.json.MalformedJsonException;
-import health.countersign.json.StrictJson;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.tendermint.BlockProof;
 import health.countersign.ledger.tendermint.ChainJudge;
@@ -14,12 +10,10 @@ import health.countersign.ledger.tendermint.ProofFlaw;
 import health.countersign.ledger.tendermint.TransactionProof;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Verifies the blocks of a pack, each once, and the proofs that a transaction is in one of them. */
 final class PackBlockVerifier {
@@ -60,7 +54,7 @@ final class PackBlockVerifier {
     /** Verifies all blocks; a line that is no canonical block, or not higher than those before, counts for nothing. */
     void read(PackLines lines) throws IOException {
         for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
-            canonical(line.get(), BlockProof::of)
+            PackFormat.canonical(line.get(), PackFormat.PROOF_LIMITS, BlockProof::of)
                     .filter(block -> block.header().height() > last)
                     .ifPresent(this::add);
         }
@@ -91,7 +85,8 @@ final class PackBlockVerifier {
         if (line.isEmpty()) {
             return Proof.not(ProofFlaw.MISSING);
         }
-        Optional<TransactionProof> read = canonical(line.get(), TransactionProof::of);
+        Optional<TransactionProof> read =
+                PackFormat.canonical(line.get(), PackFormat.PROOF_LIMITS, TransactionProof::of);
         if (read.isEmpty()) {
             return Proof.not(ProofFlaw.UNREADABLE);
         }
@@ -108,14 +103,5 @@ final class PackBlockVerifier {
                 .map(Proof::not)
                 .orElseGet(() -> new Proof(
                         Optional.empty(), Optional.of(block.proof().header().time())));
-    }
-
-    private static <T> Optional<T> canonical(byte[] line, Function<Object, T> reader) {
-        try {
-            Object tree = StrictJson.read(line, PackFormat.PROOF_LIMITS);
-            return Arrays.equals(CanonicalJson.bytes(tree), line) ? Optional.of(reader.apply(tree)) : Optional.empty();
-        } catch (MalformedJsonException | MalformedException | IllegalArgumentException none) {
-            return Optional.empty();
-        }
     }
 }

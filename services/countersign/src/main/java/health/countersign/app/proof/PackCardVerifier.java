@@ -1,17 +1,12 @@
 package health.countersign.app.proof;
 
 import health.countersign.app.proof.CardVerdict.Flaw;
-import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Digest;
-import health.countersign.domain.MalformedException;
 import health.countersign.domain.Section;
-import health.countersign.json.MalformedJsonException;
-import health.countersign.json.StrictJson;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -51,7 +46,7 @@ final class PackCardVerifier {
     }
 
     private void verify(byte[] json) {
-        Optional<OpenedContent> read = read(json);
+        Optional<OpenedContent> read = PackFormat.canonical(json, PackFormat.CONTENT_LIMITS, OpenedContent::of);
         if (read.isEmpty()) {
             flaw(Optional.empty(), "content-unreadable", "the line is not a content in canonical JSON");
             return;
@@ -73,16 +68,5 @@ final class PackCardVerifier {
 
     private void flaw(Optional<ChangeId> change, String code, String sentence) {
         flaws.add(new Flaw(line, change.map(ChangeId::hex), code, sentence));
-    }
-
-    private static Optional<OpenedContent> read(byte[] json) {
-        try {
-            Object tree = StrictJson.read(json, PackFormat.CONTENT_LIMITS);
-            return Arrays.equals(CanonicalJson.bytes(tree), json)
-                    ? Optional.of(OpenedContent.of(tree))
-                    : Optional.empty();
-        } catch (MalformedJsonException | MalformedException | IllegalArgumentException none) {
-            return Optional.empty();
-        }
     }
 }

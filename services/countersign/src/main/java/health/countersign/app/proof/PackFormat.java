@@ -1,15 +1,22 @@
 package health.countersign.app.proof;
 
+import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Digest;
+import health.countersign.domain.MalformedException;
 import health.countersign.json.JsonLimits;
+import health.countersign.json.MalformedJsonException;
+import health.countersign.json.StrictJson;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** What the files of a pack are called, and how much is taken ({@code docs/proof.md}). */
+/** What the files of a pack are called, and how much is taken ({@code docs/pack-format.md}). */
 final class PackFormat {
     static final String KIND = "countersign-pack";
     static final long VERSION = 1;
@@ -79,5 +86,15 @@ final class PackFormat {
         tree.put("lanes", (long) lanes);
         tree.put("cards", List.<Object>copyOf(cards.stream().map(CardId::value).toList()));
         return tree;
+    }
+
+    /** What a line holds, if it is that in canonical JSON. */
+    static <T> Optional<T> canonical(byte[] line, JsonLimits limits, Function<Object, T> reader) {
+        try {
+            Object tree = StrictJson.read(line, limits);
+            return Arrays.equals(CanonicalJson.bytes(tree), line) ? Optional.of(reader.apply(tree)) : Optional.empty();
+        } catch (MalformedJsonException | MalformedException | IllegalArgumentException none) {
+            return Optional.empty();
+        }
     }
 }

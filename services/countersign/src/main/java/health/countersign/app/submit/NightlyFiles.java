@@ -1,11 +1,11 @@
 package health.countersign.app.submit;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.member.review.FhirJson;
-import health.countersign.member.review.FhirReference;
-import health.countersign.member.review.ReferenceRules;
-import health.countersign.member.review.SameEntry;
-import health.countersign.member.review.SamePerson;
+import health.countersign.member.review.resource.FhirJson;
+import health.countersign.member.review.resource.FhirReference;
+import health.countersign.member.review.resource.SameEntry;
+import health.countersign.member.review.rule.ReferenceRules;
+import health.countersign.member.review.rule.SamePerson;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

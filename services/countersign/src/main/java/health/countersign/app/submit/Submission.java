@@ -1,9 +1,9 @@
 package health.countersign.app.submit;
 
-import health.countersign.app.client.Api;
 import health.countersign.app.console.Progress;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.client.Response;
+import health.countersign.client.RestClient;
 import health.countersign.client.Retry;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
@@ -27,8 +27,11 @@ import java.util.function.Function;
 public final class Submission {
     private static final int WAIT_SECONDS = 20;
 
+    private static final Map<String, String> PREFERENCES =
+            Map.of("prefer", "wait=%d, handling=lenient, return=minimal".formatted(WAIT_SECONDS));
+
     private final Vertx vertx;
-    private final Function<OrganizationId, Api> services;
+    private final Function<OrganizationId, RestClient> services;
     private final Retry retry;
     private final Settings settings;
     private final IdentityHashMap<SourceEntry, EntryResult> results = new IdentityHashMap<>();
@@ -50,7 +53,8 @@ public final class Submission {
      * @param services of each organization, called for itself
      * @param progress gets a step for each entry
      */
-    public Submission(Vertx vertx, Function<OrganizationId, Api> services, Settings settings, Progress progress) {
+    public Submission(
+            Vertx vertx, Function<OrganizationId, RestClient> services, Settings settings, Progress progress) {
         this.vertx = vertx;
         this.services = services;
         this.retry = new Retry(vertx, settings.patience());
@@ -106,7 +110,7 @@ public final class Submission {
 
     private Future<Response> send(OrganizationId author, Buffer bundle, long before) {
         return retry.send(
-                        () -> services.apply(author).bundle(settings.query(), bundle, WAIT_SECONDS),
+                        () -> services.apply(author).post("/fhir" + settings.query(), bundle, PREFERENCES),
                         response -> open(response) > 0 ? Optional.of(Duration.ZERO) : response.pause())
                 .compose(response -> {
                     long open = open(response);
@@ -125,15 +129,16 @@ public final class Submission {
     /** The card of a change, as soon as an organization knows what became of that. */
     Future<String> card(OrganizationId organization, String change) {
         return retry.send(
-                        () -> services.apply(organization).get("/v1/proposals/" + change, WAIT_SECONDS),
-                        reply -> reply.isNotFound()
-                                        || reply.isRetryable()
-                                        || (reply.isDone() && !reply.json().getBoolean("final", false))
+                        () -> services.apply(organization)
+                                .get("/v1/proposals/" + change, Duration.ofSeconds(WAIT_SECONDS)),
+                        reply -> reply.status() == 404
+                                        || reply.problem().retryable()
+                                        || (reply.isSuccess() && !reply.json().getBoolean("final", false))
                                 ? Optional.of(Duration.ZERO)
                                 : Optional.empty())
-                .compose(reply -> reply.isDone()
+                .compose(reply -> reply.isSuccess()
                         ? Future.succeededFuture(reply.json().getString("card"))
-                        : Future.failedFuture(reply.problem()));
+                        : Future.failedFuture(reply.problem().toString()));
     }
 
     /** Notes on which card a Patient is. */

@@ -301,7 +301,7 @@ class AmendingTest {
         status("insurer", 3, 2_000);
         run(destroy + " --yes").is(Exit.USAGE, "is not the service of clinic");
         status("clinic", 3, 2_000);
-        run(destroy).is(Exit.NO, "cannot read old proposals", "back up the view", "destroy-replaced --yes");
+        run(destroy).is(Exit.NO, "cannot read old proposals", "back up the read model", "destroy-replaced --yes");
         assertThat(directory.wrappingKeys()).hasSize(3).isEqualTo(before);
         run(destroy + " --yes").is(Exit.OK, "destroyed 1 replaced wrapping key", "restart your service");
 

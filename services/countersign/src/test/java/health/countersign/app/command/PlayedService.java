@@ -20,19 +20,19 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Stands for the services of all members: it hears amendments, and enters each as soon as it counts. */
-final class PlayedService implements AutoCloseable {
+public final class PlayedService implements AutoCloseable {
     /** Answers that replace the true ones, by path; an empty one is 404. */
-    final Map<String, String> instead = new ConcurrentHashMap<>();
+    public final Map<String, String> instead = new ConcurrentHashMap<>();
 
     /** The body of the last request, by path. */
-    final Map<String, String> heard = new ConcurrentHashMap<>();
+    public final Map<String, String> heard = new ConcurrentHashMap<>();
 
     private final Vertx vertx = Vertx.vertx();
     private final Ballots ballots;
     private final int port;
     private volatile Epoch epoch;
 
-    PlayedService(Consortium consortium) {
+    public PlayedService(Consortium consortium) {
         epoch = Epoch.first(consortium);
         ballots = new Ballots(epoch, Ed25519.preferred());
         port = vertx.createHttpServer()
@@ -42,7 +42,7 @@ final class PlayedService implements AutoCloseable {
                 .actualPort();
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 

@@ -11,7 +11,7 @@ import health.countersign.ledger.Ed25519;
 import health.countersign.member.MemberSettings;
 import health.countersign.member.keys.Agreement;
 import health.countersign.member.keys.KeyDirectory;
-import health.countersign.member.store.PostgresSettings;
+import health.countersign.member.store.engine.PostgresSettings;
 import health.countersign.notification.NotificationSettings;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.LocalIssuer;

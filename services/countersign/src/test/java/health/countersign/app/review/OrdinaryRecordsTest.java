@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.member.review.CareCitations;
-import health.countersign.member.review.EntryIndex;
-import health.countersign.member.review.FhirJson;
-import health.countersign.member.review.FoundReference;
+import health.countersign.member.review.resource.CareCitations;
+import health.countersign.member.review.resource.EntryIndex;
+import health.countersign.member.review.resource.FhirJson;
+import health.countersign.member.review.resource.FoundReference;
 import health.countersign.processes.Samples;
 import java.io.IOException;
 import java.io.InputStream;

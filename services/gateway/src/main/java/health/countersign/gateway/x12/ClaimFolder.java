@@ -44,7 +44,7 @@ public final class ClaimFolder {
     private static final int LONGEST_NAME = 50;
     private static final Logger LOG = LoggerFactory.getLogger(ClaimFolder.class);
 
-    private final ClaimDesk desk;
+    private final ClaimIntake desk;
     private final Path in;
     private final Path out;
     private Map<Path, Seen> seen = Map.of();
@@ -52,7 +52,7 @@ public final class ClaimFolder {
 
     private record Seen(long size, FileTime modified) {}
 
-    public ClaimFolder(ClaimDesk desk, Path folder) {
+    public ClaimFolder(ClaimIntake desk, Path folder) {
         this.desk = desk;
         this.in = folder.resolve("in");
         this.out = folder.resolve("out");

@@ -22,7 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The routes by which billing systems send 837 files and fetch 835 files. */
-public record ClaimsApi(ClaimDesk desk) {
+public record ClaimsApi(ClaimIntake desk) {
     private static final Pattern WAIT = Pattern.compile("(?:^|[,;\\s])wait=(\\d{1,6})(?:$|[,;\\s])");
     private static final int LONGEST_WAIT_SECONDS = 20;
 

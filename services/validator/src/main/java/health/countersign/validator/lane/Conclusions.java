@@ -34,36 +34,36 @@ final class Conclusions {
     }
 
     /** Rejects an open change, its group, and whatever needs them. */
-    void reject(ChangeId id, Rejection rejection, Reaction reaction) {
+    void reject(ChangeId id, Rejection rejection, LaneOutput output) {
         Deque<Rejected> rejected = new ArrayDeque<>();
         rejected.add(new Rejected(id, rejection));
         while (!rejected.isEmpty()) {
             Rejected next = rejected.remove();
             changes.open(next.change()).ifPresent(change -> {
                 Event event = new ProposalRejected(Subject.of(change.proposal()), next.rejection());
-                end(change, Ending.Kind.REJECTED, event, rejected, reaction);
+                end(change, Ending.Kind.REJECTED, event, rejected, output);
             });
         }
     }
 
     /** The deadline of an open change passed. */
-    void expire(OpenChange change, Reaction reaction) {
+    void expire(OpenChange change, LaneOutput output) {
         Deque<Rejected> rejected = new ArrayDeque<>();
         Event event = new ProposalExpired(
                 Subject.of(change.proposal()), change.header().deadline());
-        end(change, Ending.Kind.EXPIRED, event, rejected, reaction);
-        rejected.forEach(next -> reject(next.change(), next.rejection(), reaction));
+        end(change, Ending.Kind.EXPIRED, event, rejected, output);
+        rejected.forEach(next -> reject(next.change(), next.rejection(), output));
     }
 
     /** The ledger holds the change: versions move, and what stood on the same bases is stale. */
-    void commit(ChangeId id, Reaction reaction) {
+    void commit(ChangeId id, LaneOutput output) {
         Optional<OpenChange> open = changes.open(id);
         Optional<Ending> before = changes.heardEnding(id);
         if (before.filter(Ending::committed).isPresent()) {
             return;
         }
         if (before.isPresent()) {
-            reaction.alarm("a rejected or expired change was committed");
+            output.alarm("a rejected or expired change was committed");
         }
         Optional<Proposal> proposal = open.map(OpenChange::proposal).or(() -> changes.proposal(id));
         Set<OrganizationId> answered = open.map(OpenChange::answered)
@@ -72,7 +72,7 @@ final class Conclusions {
         open.ifPresent(waiting::remove);
         waiting.met(id);
         changes.end(id, new Ending(Ending.Kind.COMMITTED, answered, proposal.isPresent()));
-        proposal.ifPresentOrElse(known -> moved(known, reaction), ledger::missed);
+        proposal.ifPresentOrElse(known -> moved(known, output), ledger::missed);
     }
 
     /** What a change needs and neither the ledger nor the log holds, such as a proposal of a log that was lost. */
@@ -83,26 +83,26 @@ final class Conclusions {
     }
 
     /** Ends what the ledger says has ended, where the log did not tell of it. */
-    void settle(Reaction reaction) {
+    void settle(LaneOutput output) {
         for (ChangeId id : waiting.open()) {
             changes.open(id).ifPresent(change -> {
                 if (ledger.committed(id)) {
-                    commit(id, reaction);
+                    commit(id, output);
                 } else {
-                    hopeless(change.proposal()).ifPresent(rejection -> reject(id, rejection, reaction));
+                    hopeless(change.proposal()).ifPresent(rejection -> reject(id, rejection, output));
                 }
             });
         }
     }
 
     /** A proposal of which only the commit was known has come after all. */
-    void learn(Proposal proposal, Ending ending, Reaction reaction) {
+    void learn(Proposal proposal, Ending ending, LaneOutput output) {
         if (changes.open(proposal.id()).isPresent()) {
-            commit(proposal.id(), reaction);
+            commit(proposal.id(), output);
             return;
         }
         changes.end(proposal.id(), new Ending(Ending.Kind.COMMITTED, ending.answered(), true));
-        moved(proposal, reaction);
+        moved(proposal, output);
     }
 
     /** The reason, if there is one already, why a new proposal can never be committed. */
@@ -125,19 +125,19 @@ final class Conclusions {
                 .findFirst();
     }
 
-    private void moved(Proposal proposal, Reaction reaction) {
+    private void moved(Proposal proposal, LaneOutput output) {
         ledger.apply(proposal.id(), proposal.header());
         for (Touch touch : proposal.header().touches()) {
             for (ChangeId loser : waiting.claimants(proposal.header().card(), touch)) {
-                reject(loser, new Rejection.Stale(proposal.id()), reaction);
+                reject(loser, new Rejection.Stale(proposal.id()), output);
             }
         }
     }
 
     /** Whatever speaks against a change, the ledger has the last word. */
-    private void end(OpenChange change, Ending.Kind kind, Event event, Deque<Rejected> rejected, Reaction reaction) {
+    private void end(OpenChange change, Ending.Kind kind, Event event, Deque<Rejected> rejected, LaneOutput output) {
         if (ledger.committed(change.id())) {
-            commit(change.id(), reaction);
+            commit(change.id(), output);
             return;
         }
         for (ChangeId dependent : waiting.needing(change.id())) {
@@ -149,6 +149,6 @@ final class Conclusions {
         waiting.remove(change);
         changes.end(change.id(), new Ending(kind, change.answered(), true));
         changes.said(change.id(), event);
-        reaction.say(event);
+        output.say(event);
     }
 }

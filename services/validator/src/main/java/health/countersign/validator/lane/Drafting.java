@@ -35,13 +35,13 @@ final class Drafting {
     /** No number takes more, nor does the name of their list. */
     private static final int NUMBER_BYTES = 96;
 
-    private final LaneBook.Parts parts;
+    private final LaneStateMachine.Parts parts;
     private final Groups groups;
     private final Epoch epoch;
     private final LaneTransactions transactions;
     private final String laneId;
 
-    Drafting(LaneBook.Parts parts, String laneId) {
+    Drafting(LaneStateMachine.Parts parts, String laneId) {
         this.parts = parts;
         this.groups = parts.groups();
         this.epoch = parts.rules().epoch();
@@ -50,8 +50,8 @@ final class Drafting {
     }
 
     /** Drafts the epoch that is asked for, else a batch if anything can go into one; the lane must be idle. */
-    Optional<InFlight> draft(int maxChanges, Reaction reaction) {
-        return parts.asked().map(this::epoch).or(() -> changes(maxChanges, reaction));
+    Optional<InFlight> draft(int maxChanges, LaneOutput output) {
+        return parts.asked().map(this::epoch).or(() -> changes(maxChanges, output));
     }
 
     private InFlight epoch(Amendment amendment) {
@@ -60,7 +60,7 @@ final class Drafting {
         return new InFlight(transactions.draft(laneId, batch), List.of());
     }
 
-    private Optional<InFlight> changes(int maxChanges, Reaction reaction) {
+    private Optional<InFlight> changes(int maxChanges, LaneOutput output) {
         Map<String, Refusal> late = parts.late().next();
         Load load = new Load(maxChanges, List.copyOf(late.values()));
         for (ChangeId id : parts.waiting().queue()) {
@@ -70,7 +70,7 @@ final class Drafting {
             parts.changes().open(id).ifPresent(change -> load.consider(change));
         }
         load.impossible.forEach((id, condition) ->
-                parts.conclusions().reject(id, new Rejection.Unsealable(condition, List.of()), reaction));
+                parts.conclusions().reject(id, new Rejection.Unsealable(condition, List.of()), output));
         return load.changes.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new InFlight(transactions.draft(laneId, load.batch()), List.copyOf(late.keySet())));

@@ -45,18 +45,18 @@ final class Flight {
     private static final String ATTEMPT = "attempt";
 
     private final Table table;
-    private final Few seals;
-    private final Few recoveries;
-    private final Few objections;
-    private final Few dropped;
+    private final PrefixCache seals;
+    private final PrefixCache recoveries;
+    private final PrefixCache objections;
+    private final PrefixCache dropped;
     private Optional<InFlight> current;
 
     Flight(Table table, LaneTransactions transactions, String laneId) {
         this.table = table;
-        this.seals = new Few(table, SEAL);
-        this.recoveries = new Few(table, RECOVERY);
-        this.objections = new Few(table, OBJECTION);
-        this.dropped = new Few(table, DROPPED);
+        this.seals = new PrefixCache(table, SEAL);
+        this.recoveries = new PrefixCache(table, RECOVERY);
+        this.objections = new PrefixCache(table, OBJECTION);
+        this.dropped = new PrefixCache(table, DROPPED);
         this.current = table.get(DRAFT).flatMap(tree -> restored(tree, transactions, laneId));
     }
 
@@ -146,7 +146,7 @@ final class Flight {
         attempted(seq, attempts(seq), setbacks(seq) + 1);
     }
 
-    private Few of(Lock.Branch branch) {
+    private PrefixCache of(Lock.Branch branch) {
         return branch == Lock.Branch.SEAL ? seals : recoveries;
     }
 

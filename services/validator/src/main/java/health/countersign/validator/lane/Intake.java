@@ -29,7 +29,7 @@ final class Intake {
 
     private static final int MOST_EARLY = 256;
 
-    private final LaneBook.Parts parts;
+    private final LaneStateMachine.Parts parts;
     private final Epochs epochs;
     private final SignatureVerifier verifier;
     private final Epoch epoch;
@@ -41,7 +41,7 @@ final class Intake {
     private final Conclusions conclusions;
     private final LateRefusals late;
 
-    Intake(LaneBook.Parts parts, Epochs epochs, SignatureVerifier verifier, Table table) {
+    Intake(LaneStateMachine.Parts parts, Epochs epochs, SignatureVerifier verifier, Table table) {
         this.parts = parts;
         this.epochs = epochs;
         this.verifier = verifier;
@@ -65,22 +65,21 @@ final class Intake {
      *
      * @param latest when the log took it, by the later one of two clocks: else a broker's that is behind ends it
      */
-    void proposed(ProposalSubmitted submitted, Instant latest, Reaction reaction) {
+    void proposed(ProposalSubmitted submitted, Instant latest, LaneOutput output) {
         Proposal proposal = submitted.proposal();
         Header header = proposal.header();
         if (header.consortium().version() > epoch.version() && isEarly(next -> next.authored(proposal))) {
             return;
         }
         if (header.card().lane(epoch.document().lanes()) != ledger.lane()) {
-            reaction.violation("wrong-lane");
+            output.violation("wrong-lane");
         } else if (!epochs.at(Math.min(header.consortium().version(), epoch.version()))
                 .check()
                 .authored(proposal)) {
-            reaction.violation("author-signature");
+            output.violation("author-signature");
         } else {
             changes.ending(proposal.id())
-                    .ifPresentOrElse(
-                            ending -> learn(proposal, ending, reaction), () -> admit(proposal, latest, reaction));
+                    .ifPresentOrElse(ending -> learn(proposal, ending, output), () -> admit(proposal, latest, output));
         }
     }
 
@@ -91,23 +90,23 @@ final class Intake {
                 .isPresent();
     }
 
-    private void learn(Proposal proposal, Ending ending, Reaction reaction) {
+    private void learn(Proposal proposal, Ending ending, LaneOutput output) {
         if (ending.known()) {
-            repeat(proposal.id(), ending, reaction);
+            repeat(proposal.id(), ending, output);
         } else {
-            conclusions.learn(proposal, ending, reaction);
+            conclusions.learn(proposal, ending, output);
         }
     }
 
     /** Who says something again has not heard how the change ended. */
-    private void repeat(ChangeId change, Ending ending, Reaction reaction) {
+    private void repeat(ChangeId change, Ending ending, LaneOutput output) {
         if (!ending.committed()) {
             changes.end(change, ending);
-            changes.outcome(change).ifPresent(reaction::say);
+            changes.outcome(change).ifPresent(output::say);
         }
     }
 
-    private void admit(Proposal proposal, Instant latest, Reaction reaction) {
+    private void admit(Proposal proposal, Instant latest, LaneOutput output) {
         if (changes.open(proposal.id()).isPresent()) {
             return;
         }
@@ -130,9 +129,9 @@ final class Intake {
                         .findFirst()
                         .map(heard -> withdrawn(proposal)));
         if (rejection.isPresent()) {
-            conclusions.reject(proposal.id(), rejection.get(), reaction);
+            conclusions.reject(proposal.id(), rejection.get(), output);
         } else {
-            decide(change, reaction);
+            decide(change, output);
         }
     }
 
@@ -157,69 +156,68 @@ final class Intake {
     }
 
     /** Time passed in {@code answers}: deadlines before it are over. */
-    void passed(Moment moment, Reaction reaction) {
+    void passed(LogTime moment, LaneOutput output) {
         clock.hear(moment);
         for (ChangeId id : waiting.dueBefore(now())) {
-            changes.open(id).ifPresent(change -> conclusions.expire(change, reaction));
+            changes.open(id).ifPresent(change -> conclusions.expire(change, output));
         }
     }
 
-    void answered(Answer answer, Moment moment, Reaction reaction) {
-        passed(moment, reaction);
+    void answered(Answer answer, LogTime moment, LaneOutput output) {
+        passed(moment, output);
         if (!check.signed(answer)) {
             // With the key of the epoch before or after this one it is nobody's fault, and is given again.
             if (!epochs.ever(other -> other.signed(answer)) && !isEarly(next -> next.signed(answer))) {
-                reaction.violation("answer-signature");
+                output.violation("answer-signature");
             }
             return;
         }
-        ReceivedAnswer heard = new ReceivedAnswer(answer, new Moment(now(), moment.order()));
+        ReceivedAnswer heard = new ReceivedAnswer(answer, new LogTime(now(), moment.order()));
         Optional<OpenChange> open = changes.open(answer.change());
         if (open.isPresent()) {
-            weigh(open.get(), heard, reaction);
+            weigh(open.get(), heard, output);
         } else {
             changes.ending(answer.change())
-                    .ifPresentOrElse(
-                            ending -> afterwards(ending, answer, moment, reaction), () -> early(heard, reaction));
+                    .ifPresentOrElse(ending -> afterwards(ending, answer, moment, output), () -> early(heard, output));
         }
     }
 
-    private void early(ReceivedAnswer heard, Reaction reaction) {
+    private void early(ReceivedAnswer heard, LaneOutput output) {
         List<ReceivedAnswer> early = changes.early(heard.answer().change());
         long own = early.stream()
                 .filter(other -> other.organization().equals(heard.organization()))
                 .count();
         if (early.size() >= MOST_EARLY || own >= 2) {
-            reaction.violation("answer-repeated");
+            output.violation("answer-repeated");
         } else if (early.stream().noneMatch(other -> other.agrees(heard.answer()))) {
             changes.addEarly(heard);
         }
     }
 
-    private void weigh(OpenChange change, ReceivedAnswer heard, Reaction reaction) {
+    private void weigh(OpenChange change, ReceivedAnswer heard, LaneOutput output) {
         Optional<ReceivedAnswer> first = change.answerOf(heard.organization());
         if (check.withdraws(heard.answer(), change.header())) {
-            withdraw(change, reaction);
+            withdraw(change, output);
         } else if (first.isPresent()) {
             if (!first.get().agrees(heard.answer())) {
-                reaction.violation("equivocation");
-                reaction.alarm("an organization gave two different answers to a change");
+                output.violation("equivocation");
+                output.alarm("an organization gave two different answers to a change");
             }
         } else if (check.valid(heard.answer(), change.header())) {
             OpenChange more = change.with(heard);
             changes.save(more);
             if (more.endorsed().isEmpty()) {
-                decide(more, reaction);
+                decide(more, output);
             }
         } else {
-            reaction.violation("answer-not-entitled");
+            output.violation("answer-not-entitled");
         }
     }
 
     /** Too late once the quorum is complete: seals may be on their way. */
-    private void withdraw(OpenChange change, Reaction reaction) {
+    private void withdraw(OpenChange change, LaneOutput output) {
         if (change.endorsed().isEmpty()) {
-            conclusions.reject(change.id(), withdrawn(change.proposal()), reaction);
+            conclusions.reject(change.id(), withdrawn(change.proposal()), output);
         }
     }
 
@@ -228,9 +226,9 @@ final class Intake {
     }
 
     /** The first refusal after the commit still reaches the ledger, with the next batch. */
-    private void afterwards(Ending ending, Answer answer, Moment moment, Reaction reaction) {
+    private void afterwards(Ending ending, Answer answer, LogTime moment, LaneOutput output) {
         if (ending.answered().contains(answer.organization())) {
-            repeat(answer.change(), ending, reaction);
+            repeat(answer.change(), ending, output);
         } else if (!ending.committed()) {
             changes.end(answer.change(), ending.answeredBy(answer.organization()));
         } else if (answer instanceof Answer.Refusal refusal) {
@@ -240,17 +238,17 @@ final class Intake {
     }
 
     /** Weighs the answers to a change that has no quorum yet. */
-    void decide(OpenChange change, Reaction reaction) {
+    void decide(OpenChange change, LaneOutput output) {
         policy(change.header())
                 .ifPresentOrElse(
-                        policy -> decide(change, policy, reaction),
+                        policy -> decide(change, policy, output),
                         // Not by what is taken in here, but an earlier version may have taken it.
                         () -> conclusions.reject(
-                                change.id(), new Rejection.Unsealable(BatchCondition.QUORUM, List.of()), reaction));
+                                change.id(), new Rejection.Unsealable(BatchCondition.QUORUM, List.of()), output));
     }
 
     /** Whether its deadline has passed only the next answer or tick shows: what is known of the time may be old. */
-    private void decide(OpenChange change, ResolvedPolicy policy, Reaction reaction) {
+    private void decide(OpenChange change, ResolvedPolicy policy, LaneOutput output) {
         Header header = change.header();
         List<ReceivedAnswer> counting = change.answers().stream()
                 .filter(heard -> !heard.moment().time().isAfter(header.deadline()))
@@ -261,9 +259,9 @@ final class Intake {
             OpenChange complete = change.endorsedAt(waiting.place(completion(policy, counting, header)));
             changes.save(complete);
             waiting.endorsed(complete);
-            reaction.say(new ProposalEndorsed(Subject.of(change.proposal()), endorsed.approving()));
+            output.say(new ProposalEndorsed(Subject.of(change.proposal()), endorsed.approving()));
         } else if (decision instanceof Decision.Rejected rejected) {
-            conclusions.reject(change.id(), rejected.rejection(), reaction);
+            conclusions.reject(change.id(), rejected.rejection(), output);
         }
     }
 

@@ -16,10 +16,10 @@ final class LateRefusals {
     private static final int MOST_BYTES = 32 * 1024;
     private static final String LATE = "late|";
 
-    private final Few late;
+    private final PrefixCache late;
 
     LateRefusals(Table table) {
-        this.late = new Few(table, LATE);
+        this.late = new PrefixCache(table, LATE);
     }
 
     void add(Refusal refusal, long order) {
@@ -27,7 +27,7 @@ final class LateRefusals {
         while (late.has(key(free)) && !refusal.equals(at(free))) {
             free++; // a log that lost its end gives the same place twice
         }
-        late.put(key(free), new ReceivedAnswer(refusal, new Moment(java.time.Instant.EPOCH, order)).tree());
+        late.put(key(free), new ReceivedAnswer(refusal, new LogTime(java.time.Instant.EPOCH, order)).tree());
     }
 
     private Answer at(long order) {

@@ -40,7 +40,7 @@ final class LogClock {
     }
 
     /** Hears the next record; an earlier time than before is always believed, since it ends nothing. */
-    void hear(Moment moment) {
+    void hear(LogTime moment) {
         Instant appended = moment.time();
         Optional<Instant> confirmed = moment.sent().map(sent -> earlier(sent, appended));
         boolean leaps = confirmed.isEmpty() && !now.equals(Instant.EPOCH) && appended.isAfter(now.plus(STEADY));

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Map;
 
 /** A verified answer, and where and when the log holds it. */
-public record ReceivedAnswer(Answer answer, Moment moment) {
+public record ReceivedAnswer(Answer answer, LogTime moment) {
     public OrganizationId organization() {
         return answer.organization();
     }
@@ -29,6 +29,6 @@ public record ReceivedAnswer(Answer answer, Moment moment) {
         Fields fields = Fields.of(tree);
         return new ReceivedAnswer(
                 fields.object("answer", Answer::of),
-                new Moment(Instant.ofEpochMilli(fields.integer("at")), fields.integer("order")));
+                new LogTime(Instant.ofEpochMilli(fields.integer("at")), fields.integer("order")));
     }
 }

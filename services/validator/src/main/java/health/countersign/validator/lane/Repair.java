@@ -15,14 +15,14 @@ import java.util.stream.Stream;
  * whenever somebody restores from it. What is lost, organizations say again. A table that is whole stays as it is.
  */
 final class Repair {
-    private final LaneBook.Parts parts;
+    private final LaneStateMachine.Parts parts;
     private final Map<ChangeId, OpenChange> open = new LinkedHashMap<>();
 
-    private Repair(LaneBook.Parts parts) {
+    private Repair(LaneStateMachine.Parts parts) {
         this.parts = parts;
     }
 
-    static void of(LaneBook.Parts parts) {
+    static void of(LaneStateMachine.Parts parts) {
         new Repair(parts).run();
     }
 
@@ -52,7 +52,7 @@ final class Repair {
 
     /** What is on its way to the ledger must not expire; the draft has all that it takes. */
     private void endorse(EndorsedChange drafted) {
-        Moment longAgo = new Moment(Instant.EPOCH, 0);
+        LogTime longAgo = new LogTime(Instant.EPOCH, 0);
         OpenChange change = new OpenChange(
                 drafted.proposal(),
                 Stream.concat(drafted.approvals().stream(), drafted.refusals().stream())

@@ -35,13 +35,13 @@ import java.util.stream.Stream;
 final class Sealing {
     private static final String INVALID_SIGNATURE = "InvalidSignature";
 
-    private final LaneBook.Parts parts;
+    private final LaneStateMachine.Parts parts;
     private final ConsortiumDocument document;
     private final ResolvedPolicy policy;
     private final SignatureVerifier verifier;
     private final LaneTransactions transactions;
 
-    Sealing(LaneBook.Parts parts, SignatureVerifier verifier) {
+    Sealing(LaneStateMachine.Parts parts, SignatureVerifier verifier) {
         this.parts = parts;
         this.document = parts.rules().document();
         this.policy = document.resolvedSealPolicy();
@@ -50,7 +50,7 @@ final class Sealing {
     }
 
     /** A seal counts if it is over the draft in flight; with enough of them the transaction is assembled. */
-    void sealed(Seal seal, Reaction reaction) {
+    void sealed(Seal seal, LaneOutput output) {
         Flight flight = parts.flight();
         Optional<InFlight> current =
                 flight.current().filter(inFlight -> inFlight.position().equals(seal.batch()));
@@ -64,10 +64,10 @@ final class Sealing {
                         .isPresent())
                 .findFirst();
         if (branch.isEmpty()) {
-            reaction.violation("seal-signature");
+            output.violation("seal-signature");
         } else if (!flight.objections().containsKey(seal.organization())) {
             flight.seal(branch.get(), seal);
-            assemble(current.get(), reaction);
+            assemble(current.get(), output);
         }
     }
 
@@ -77,7 +77,7 @@ final class Sealing {
     }
 
     /** Only objections that make the seals impossible end a draft. */
-    void objected(Objection objection, Reaction reaction) {
+    void objected(Objection objection, LaneOutput output) {
         Flight flight = parts.flight();
         OrganizationId organization = objection.organization();
         if (flight.current()
@@ -91,17 +91,17 @@ final class Sealing {
                         verifier.verifies(member.keys().approval(), objection.signedBytes(), objection.signature()))
                 .orElse(false);
         if (!verifies) {
-            reaction.violation("objection-signature");
+            output.violation("objection-signature");
         } else if (!flight.seals(Branch.SEAL).containsKey(organization)) {
             flight.object(objection);
             Map<OrganizationId, Objection> objections = flight.objections();
             if (!policy.reachableWithout(objections.keySet())) {
-                unsealable(objections, reaction);
+                unsealable(objections, output);
             }
         }
     }
 
-    private void unsealable(Map<OrganizationId, Objection> objections, Reaction reaction) {
+    private void unsealable(Map<OrganizationId, Objection> objections, LaneOutput output) {
         InFlight failed = parts.flight().current().orElseThrow();
         Map<ChangeId, BatchCondition> broken = new LinkedHashMap<>();
         Map<ChangeId, Set<OrganizationId>> objecting = new LinkedHashMap<>();
@@ -118,7 +118,7 @@ final class Sealing {
                                             .computeIfAbsent(change, id -> new TreeSet<>())
                                             .add(objection.organization());
                                 })));
-        reaction.alarm("organizations objected to a batch");
+        output.alarm("organizations objected to a batch");
         if (broken.isEmpty()) {
             parts.flight().setBack(failed.position().seq());
             parts.next().forget();
@@ -129,11 +129,11 @@ final class Sealing {
                         change,
                         new Rejection.Unsealable(
                                 condition, objecting.get(change).stream().toList()),
-                        reaction));
+                        output));
     }
 
     /** The ledger took none of these bytes: they get other seals, or the changes another draft. */
-    void refused(TransactionRefused refused, Reaction reaction) {
+    void refused(TransactionRefused refused, LaneOutput output) {
         Flight flight = parts.flight();
         Optional<Flight.Assembled> assembled =
                 flight.assembled().filter(each -> each.id().equals(refused.id()));
@@ -143,13 +143,13 @@ final class Sealing {
         InFlight current = flight.current().orElseThrow();
         flight.disassembled();
         if (refused.error().equals(INVALID_SIGNATURE)) {
-            dropOffender(current, assembled.get(), reaction);
-            assemble(current, reaction);
+            dropOffender(current, assembled.get(), output);
+            assemble(current, output);
             if (flight.assembled().isPresent() || !exhausted()) {
                 return;
             }
         }
-        reaction.alarm("the ledger permanently refused a transaction: " + refused.error());
+        output.alarm("the ledger permanently refused a transaction: " + refused.error());
         flight.setBack(current.position().seq());
         parts.next().forget();
         flight.end();
@@ -163,7 +163,7 @@ final class Sealing {
     }
 
     /** The seal that does not verify by now, or else, one after the other, those that were used. */
-    private void dropOffender(InFlight current, Flight.Assembled assembled, Reaction reaction) {
+    private void dropOffender(InFlight current, Flight.Assembled assembled, LaneOutput output) {
         Set<OrganizationId> invalid = transactions
                 .assemble(current.draft(), signatures(Branch.SEAL), verifier)
                 .invalid();
@@ -171,11 +171,11 @@ final class Sealing {
                 invalid.isEmpty() ? Set.of(assembled.sealedBy().get(0)) : invalid;
         offenders.forEach(offender -> {
             parts.flight().drop(offender);
-            reaction.alarm("the ledger refused a seal; continuing without the one of " + offender);
+            output.alarm("the ledger refused a seal; continuing without the one of " + offender);
         });
     }
 
-    private void assemble(InFlight current, Reaction reaction) {
+    private void assemble(InFlight current, LaneOutput output) {
         if (parts.flight().assembled().isPresent()) {
             return;
         }
@@ -187,7 +187,7 @@ final class Sealing {
                 .ifPresent(assembly -> {
                     Transaction tx = assembly.transaction().orElseThrow();
                     parts.flight().assembled(new Flight.Assembled(tx.id(), List.copyOf(assembly.sealedBy())));
-                    reaction.say(new TransactionAssembled(current.position(), tx.id(), text(tx)));
+                    output.say(new TransactionAssembled(current.position(), tx.id(), text(tx)));
                 });
     }
 
@@ -198,16 +198,15 @@ final class Sealing {
     }
 
     /** Says what was said last of the batch in flight, byte for byte. */
-    void repeat(Reaction reaction) {
+    void repeat(LaneOutput output) {
         Flight flight = parts.flight();
         flight.current()
                 .ifPresent(current -> flight.assembled()
                         .ifPresentOrElse(
-                                assembled -> repeat(current, assembled, reaction),
-                                () -> reaction.say(current.event())));
+                                assembled -> repeat(current, assembled, output), () -> output.say(current.event())));
     }
 
-    private void repeat(InFlight current, Flight.Assembled assembled, Reaction reaction) {
+    private void repeat(InFlight current, Flight.Assembled assembled, LaneOutput output) {
         branches(current)
                 .flatMap(branch -> {
                     Map<OrganizationId, Signature> used = signatures(branch);
@@ -215,7 +214,7 @@ final class Sealing {
                     return assembly(current, branch, used).transaction().stream();
                 })
                 .filter(tx -> tx.id().equals(assembled.id()))
-                .forEach(tx -> reaction.say(new TransactionAssembled(current.position(), tx.id(), text(tx))));
+                .forEach(tx -> output.say(new TransactionAssembled(current.position(), tx.id(), text(tx))));
     }
 
     private Map<OrganizationId, Signature> signatures(Branch branch) {
@@ -229,14 +228,14 @@ final class Sealing {
     }
 
     /** The head moved, by our batch or by another: what the batch holds is committed, the rest waits again. */
-    void committed(BatchCommitted committed, Reaction reaction) {
+    void committed(BatchCommitted committed, LaneOutput output) {
         CommittedLane ledger = parts.ledger();
         long seq = committed.position().seq();
         if (committed.position().lane() != ledger.lane() || seq <= ledger.seq()) {
             return;
         }
         if (seq > ledger.seq() + 1) {
-            reaction.alarm("missed batches before the committed one");
+            output.alarm("missed batches before the committed one");
         }
         Optional<InFlight> ours = parts.flight()
                 .current()
@@ -247,7 +246,7 @@ final class Sealing {
         if (committed.changes().isEmpty()) {
             ledger.missed(); // an epoch; or who told of it has not been upgraded, and sees no change that stands
         }
-        committed.changes().forEach(change -> parts.conclusions().commit(change, reaction));
+        committed.changes().forEach(change -> parts.conclusions().commit(change, output));
     }
 
     /** The place of the batch in flight may be taken, and the log did not say so. */

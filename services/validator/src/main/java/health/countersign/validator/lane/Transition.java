@@ -11,42 +11,40 @@ import java.util.stream.Stream;
 
 /** Takes what is open into a new epoch. Nothing ends that can go on, and no answer counts that no longer verifies. */
 final class Transition {
-    private final LaneBook.Parts parts;
+    private final LaneStateMachine.Parts parts;
     private final Intake intake;
     private final Epoch epoch;
 
-    Transition(LaneBook.Parts parts, Intake intake) {
+    Transition(LaneStateMachine.Parts parts, Intake intake) {
         this.parts = parts;
         this.intake = intake;
         this.epoch = parts.rules().epoch();
     }
 
-    void run(Reaction reaction) {
+    void run(LaneOutput output) {
         parts.late().keepOnly(parts.check()::signed);
         // What needs another ends with it, after it: so its author proposes them again in their order.
         open().filter(change -> parts.ledger().unmet(change.header()).stream()
                         .flatMap(need -> parts.changes().open(need).stream())
                         .noneMatch(need -> epoch.outdates(need.header())))
                 .toList()
-                .forEach(change -> end(change, reaction));
-        parts.waiting().open().forEach(id -> parts.changes().open(id).ifPresent(change -> end(change, reaction)));
-        parts.waiting()
-                .open()
-                .forEach(id -> parts.changes().open(id).ifPresent(change -> weighAgain(change, reaction)));
+                .forEach(change -> end(change, output));
+        parts.waiting().open().forEach(id -> parts.changes().open(id).ifPresent(change -> end(change, output)));
+        parts.waiting().open().forEach(id -> parts.changes().open(id).ifPresent(change -> weighAgain(change, output)));
     }
 
     private Stream<OpenChange> open() {
         return parts.waiting().open().stream().flatMap(id -> parts.changes().open(id).stream());
     }
 
-    private void end(OpenChange change, Reaction reaction) {
+    private void end(OpenChange change, LaneOutput output) {
         if (epoch.outdates(change.header())) {
-            parts.conclusions().reject(change.id(), new Rejection.ConsortiumChanged(epoch.version()), reaction);
+            parts.conclusions().reject(change.id(), new Rejection.ConsortiumChanged(epoch.version()), output);
         }
     }
 
     /** Who has a new key answers again; who has left need not. */
-    private void weighAgain(OpenChange change, Reaction reaction) {
+    private void weighAgain(OpenChange change, LaneOutput output) {
         List<ReceivedAnswer> valid = change.answers().stream()
                 .filter(heard -> parts.check().valid(heard.answer(), change.header()))
                 .toList();
@@ -60,7 +58,7 @@ final class Transition {
             parts.changes().save(kept);
         }
         if (kept.endorsed().isEmpty()) {
-            intake.decide(kept, reaction);
+            intake.decide(kept, output);
         }
     }
 

@@ -15,9 +15,9 @@ import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.SenderClock;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
-import health.countersign.validator.lane.LaneBook;
-import health.countersign.validator.lane.Moment;
-import health.countersign.validator.lane.Reaction;
+import health.countersign.validator.lane.LaneOutput;
+import health.countersign.validator.lane.LaneStateMachine;
+import health.countersign.validator.lane.LogTime;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +55,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     private final Epochs epochs;
     private final StuckChanges stuck;
     private ProcessorContext<byte[], byte[]> context;
-    private LaneBook book;
+    private LaneStateMachine book;
     private int lane;
     private SlowBatch slow;
     private Optional<Cancellable> ticking = Optional.empty();
@@ -86,7 +86,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
         context = processorContext;
         lane = context.taskId().partition();
         StoredTable table = new StoredTable(context.getStateStore(LaneTopology.STORE));
-        book = new LaneBook(consortium, verifier, table, ledger.apply(lane), epochs);
+        book = new LaneStateMachine(consortium, verifier, table, ledger.apply(lane), epochs);
         lastDraft = 0;
         lastCommit = 0;
         lastAnswer = context.currentSystemTimeMs();
@@ -135,10 +135,10 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
                 park(record.withValue(EventCodec.encode(List.of(event))), "event-misplaced", metadata);
                 continue;
             }
-            Reaction reaction = book.hear(event, Moment.of(appended, sent, metadata.offset(), i));
-            reaction.violations()
+            LaneOutput output = book.hear(event, LogTime.of(appended, sent, metadata.offset(), i));
+            output.violations()
                     .forEach(reason -> park(record.withValue(EventCodec.encode(List.of(event))), reason, metadata));
-            pass(reaction, record.timestamp());
+            pass(output, record.timestamp());
         }
         draft(record.timestamp());
         askWhileSomethingIsDue();
@@ -180,11 +180,11 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     private void draft(long timestamp) {
         long wait = lastDraft + pace.pauseMillis(book.setbacks()) - context.currentSystemTimeMs();
         if (book.mayDraft() && wait <= 0) {
-            Reaction reaction = book.draft(pace.maxChanges());
-            if (!reaction.said().isEmpty()) {
+            LaneOutput output = book.draft(pace.maxChanges());
+            if (!output.said().isEmpty()) {
                 lastDraft = context.currentSystemTimeMs();
             }
-            pass(reaction, timestamp);
+            pass(output, timestamp);
             if (book.awaitsLedger() && nextDraft.isEmpty()) {
                 draftIn(LEDGER_IS_READ);
             }
@@ -202,13 +202,13 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
         }));
     }
 
-    private void pass(Reaction reaction, long timestamp) {
-        reaction.alarms().forEach(words -> {
+    private void pass(LaneOutput output, long timestamp) {
+        output.alarms().forEach(words -> {
             LOG.atError().addKeyValue("lane", lane).addKeyValue("alarm", words).log("a lane needs attention");
             board.alarm();
         });
         Map<String, List<Event>> bySink = new TreeMap<>();
-        for (Event event : reaction.said()) {
+        for (Event event : output.said()) {
             bySink.computeIfAbsent(sink(event), sink -> new ArrayList<>()).add(event);
         }
         bySink.forEach((sink, events) -> forward(sink, events, timestamp));

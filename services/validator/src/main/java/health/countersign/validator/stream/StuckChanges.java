@@ -1,7 +1,7 @@
 package health.countersign.validator.stream;
 
 import health.countersign.domain.ChangeId;
-import health.countersign.validator.lane.LaneBook;
+import health.countersign.validator.lane.LaneStateMachine;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,7 +42,7 @@ final class StuckChanges {
      *
      * @return those to give up
      */
-    List<ChangeId> look(LaneBook book, long now) {
+    List<ChangeId> look(LaneStateMachine book, long now) {
         if (now - looked < EVERY_MILLIS) {
             return List.of();
         }

@@ -63,7 +63,7 @@ class EpochBookTest {
     private final List<String> violations = new ArrayList<>();
     private final CardId card = LaptopConsortium.card(0);
     private LaptopEpoch epoch = LaptopEpoch.first(laptop);
-    private LaneBook book = open();
+    private LaneStateMachine book = open();
     private Header opening;
     private long order;
 
@@ -266,8 +266,8 @@ class EpochBookTest {
         assertThat(rejections()).containsOnlyKeys(first);
     }
 
-    private LaneBook open() {
-        return new LaneBook(laptop.consortium(), laptop.ed25519(), table, truth, verifier.epochs());
+    private LaneStateMachine open() {
+        return new LaneStateMachine(laptop.consortium(), laptop.ed25519(), table, truth, verifier.epochs());
     }
 
     private Header addition(OrganizationId author) {
@@ -276,13 +276,13 @@ class EpochBookTest {
 
     private void hear(Event event) {
         order++;
-        note(book.hear(event, new Moment(Instant.EPOCH.plusSeconds(1_767_000_000L + order), order)));
+        note(book.hear(event, new LogTime(Instant.EPOCH.plusSeconds(1_767_000_000L + order), order)));
     }
 
-    private Reaction note(Reaction reaction) {
-        said.addAll(reaction.said());
-        violations.addAll(reaction.violations());
-        return reaction;
+    private LaneOutput note(LaneOutput output) {
+        said.addAll(output.said());
+        violations.addAll(output.violations());
+        return output;
     }
 
     private void submit(Proposal proposal) {

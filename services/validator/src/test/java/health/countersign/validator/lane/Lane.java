@@ -41,11 +41,11 @@ final class Lane {
             LaneOverlay.genesis(0, members.consortium().lanes().get(0));
 
     final CardId card = new CardId("00000000-0000-4000-8000-000000000001");
-    LaneBook book = open();
+    LaneStateMachine book = open();
     private long order;
 
-    private LaneBook open() {
-        return new LaneBook(
+    private LaneStateMachine open() {
+        return new LaneStateMachine(
                 members.consortium(), Members.ED25519, table, truth, new Epochs(members.consortium(), Members.ED25519));
     }
 
@@ -60,20 +60,20 @@ final class Lane {
         truth.advance("%064x".formatted(truth.seq() + 1));
     }
 
-    Moment next() {
+    LogTime next() {
         order++;
-        return new Moment(START.plusSeconds(order), order);
+        return new LogTime(START.plusSeconds(order), order);
     }
 
-    Reaction hear(Event event) {
+    LaneOutput hear(Event event) {
         return hear(event, next());
     }
 
-    Reaction hear(Event event, Moment moment) {
-        Reaction reaction = book.hear(event, moment);
-        said.addAll(reaction.said());
-        violations.addAll(reaction.violations());
-        return reaction;
+    LaneOutput hear(Event event, LogTime moment) {
+        LaneOutput output = book.hear(event, moment);
+        said.addAll(output.said());
+        violations.addAll(output.violations());
+        return output;
     }
 
     Proposal submit(Proposal proposal) {
@@ -101,7 +101,7 @@ final class Lane {
         }
     }
 
-    Reaction answer(Answer answer) {
+    LaneOutput answer(Answer answer) {
         return hear(answer.event());
     }
 
@@ -124,9 +124,9 @@ final class Lane {
     }
 
     Optional<BatchDrafted> maybeDrafted(int maxChanges) {
-        Reaction reaction = book.draft(maxChanges);
-        said.addAll(reaction.said());
-        return reaction.said().stream()
+        LaneOutput output = book.draft(maxChanges);
+        said.addAll(output.said());
+        return output.said().stream()
                 .filter(BatchDrafted.class::isInstance)
                 .map(BatchDrafted.class::cast)
                 .findFirst();
@@ -136,8 +136,8 @@ final class Lane {
         return members.batch(drafted).changes().stream().map(EndorsedChange::id).toList();
     }
 
-    Reaction seal(BatchDrafted drafted, OrganizationId... by) {
-        Reaction last = new Reaction();
+    LaneOutput seal(BatchDrafted drafted, OrganizationId... by) {
+        LaneOutput last = new LaneOutput();
         for (OrganizationId each : by) {
             last = hear(new BatchSealed(members.seal(each, drafted.batch())));
         }
@@ -149,12 +149,12 @@ final class Lane {
         return (TransactionAssembled) seal(drafted, Members.INSURER).said().get(0);
     }
 
-    Reaction commit(BatchDrafted drafted) {
+    LaneOutput commit(BatchDrafted drafted) {
         TransactionAssembled assembled = assembled(drafted);
         return commit(members.batch(drafted), assembled.id(), drafted.batch().message());
     }
 
-    Reaction commit(Batch batch, String id, Digest message) {
+    LaneOutput commit(Batch batch, String id, Digest message) {
         LedgerPosition position = new LedgerPosition(0, batch.seq(), id, batch.seq());
         return hear(new BatchCommitted(
                 position,

@@ -54,7 +54,7 @@ class LostLogTest {
         lane.commitUnheard(opening, keys, entry);
 
         lane.refuse(keys, Members.SOUTH, Members.CLINIC);
-        lane.hear(new Ticked(0), new Moment(Lane.LATER, Optional.of(Lane.LATER), 1_000));
+        lane.hear(new Ticked(0), new LogTime(Lane.LATER, Optional.of(Lane.LATER), 1_000));
         lane.submit(entry);
 
         assertThat(lane.said).isEmpty();
@@ -113,7 +113,7 @@ class LostLogTest {
         lane.commitUnheard(opening, keys);
         Proposal one = lane.submit(entry);
         Proposal two = lane.submit(medical(touch(lane.card, "Observation/2", null), keys.id()));
-        Moment again = new Moment(Lane.START.plusSeconds(1), 1_000);
+        LogTime again = new LogTime(Lane.START.plusSeconds(1), 1_000);
         for (Proposal each : List.of(one, two)) {
             lane.approve(each, Members.SOUTH);
             lane.hear(lane.members.approve(Members.INSURER, each).event(), again);

@@ -75,7 +75,7 @@ class RepairTest {
 
         lane.table.restore();
         lane.reopen();
-        lane.hear(new Ticked(0), new Moment(Lane.LATER, Optional.of(Lane.LATER), 1_000));
+        lane.hear(new Ticked(0), new LogTime(Lane.LATER, Optional.of(Lane.LATER), 1_000));
 
         assertThat(lane.said(ProposalExpired.class)).isEmpty();
         assertThat(lane.book.waiting()).isEqualTo(1);

@@ -39,7 +39,7 @@ final class Story {
             List.of(Members.BILLING, Members.CLINIC, Members.NORTH, Members.SOUTH, Members.INSURER);
 
     /** A record of one topic. */
-    record Told(Event event, Moment moment) {}
+    record Told(Event event, LogTime moment) {}
 
     final Lane lane = new Lane();
     final Map<ChangeId, Proposal> proposals = new LinkedHashMap<>();
@@ -158,7 +158,7 @@ final class Story {
 
     private Told say(int topic, Event event) {
         order++;
-        Told told = new Told(event, new Moment(Lane.START.plusSeconds(order), order));
+        Told told = new Told(event, new LogTime(Lane.START.plusSeconds(order), order));
         topics.get(topic).add(told);
         return told;
     }
@@ -184,8 +184,8 @@ final class Story {
         if (told.event() instanceof ProposalSubmitted submitted) {
             heardAt.put(submitted.proposal().id(), lane.book.ledger().seq());
         }
-        Reaction reaction = lane.hear(told.event(), told.moment());
-        reaction.said().forEach(this::react);
+        LaneOutput output = lane.hear(told.event(), told.moment());
+        output.said().forEach(this::react);
         draft();
     }
 

@@ -129,6 +129,6 @@ class WrongClockTest {
     private void hear(Event event, long second, Duration broker, Optional<Duration> sender) {
         Instant now = Lane.START.plusSeconds(second);
         order++;
-        lane.hear(event, new Moment(now.plus(broker), sender.map(now::plus), order));
+        lane.hear(event, new LogTime(now.plus(broker), sender.map(now::plus), order));
     }
 }

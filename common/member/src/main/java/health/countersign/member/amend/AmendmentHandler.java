@@ -1,0 +1,264 @@
+package health.countersign.member.amend;
+
+import health.countersign.domain.Amendment;
+import health.countersign.domain.Digest;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.EpochWitness;
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.AmendmentSigned;
+import health.countersign.domain.Event.BatchDrafted;
+import health.countersign.domain.Event.BatchSealed;
+import health.countersign.domain.Event.EpochAsked;
+import health.countersign.domain.Event.EpochEntered;
+import health.countersign.domain.Form;
+import health.countersign.domain.Seal;
+import health.countersign.ledger.Ballot;
+import health.countersign.ledger.Ballots;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.seal.SealHandler;
+import health.countersign.member.store.engine.Session;
+import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.Problems;
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.EventReader;
+import health.countersign.platform.log.LaneHandler;
+import health.countersign.platform.log.LanePoll;
+import health.countersign.platform.log.Topic;
+import health.countersign.platform.log.TopicLane;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows the topic of amendments, asks for the epochs of those that count, and says in the topic what the ledger has
+ * made of them. Lives on the organization's event loop.
+ */
+public final class AmendmentHandler {
+    private static final long LOOK_MILLIS = 5_000;
+    private static final int LOOKS_WITHOUT_TOPIC = 60;
+    private static final Logger LOG = LoggerFactory.getLogger(AmendmentHandler.class);
+
+    private final Vertx vertx;
+    private final MemberIdentity self;
+    private final StoreExecutor work;
+    private final EventLog log;
+    private final SealHandler seals;
+    private final Ballots ballots;
+    private final AskingPace pace = new AskingPace();
+    private Future<EventReader> reader = Future.failedFuture("not joined yet");
+    private Future<?> looking = Future.succeededFuture();
+    private boolean again;
+
+    /** The topic has lost its end, with more than {@link #ballots} can tell. */
+    private boolean lost;
+
+    /** Up to this version all lanes have gone on, and the topic says so. */
+    private long settled = 1;
+
+    private long looks;
+    private long timer = -1;
+    private boolean stopped;
+
+    public AmendmentHandler(Vertx vertx, MemberIdentity self, StoreExecutor work, EventLog log, SealHandler seals) {
+        this.vertx = vertx;
+        this.self = self;
+        this.work = work;
+        this.log = log.aside();
+        this.seals = seals;
+        this.ballots = new Ballots(Epoch.first(self.consortium()), self.signatures());
+    }
+
+    public void start() {
+        timer = vertx.setPeriodic(0, LOOK_MILLIS, tick -> {
+            if (looks++ % LOOKS_WITHOUT_TOPIC == 0) {
+                usable();
+            }
+            look();
+        });
+    }
+
+    public Future<Void> stop() {
+        stopped = true;
+        vertx.cancelTimer(timer);
+        return reader.succeeded() ? reader.result().close() : Future.succeededFuture();
+    }
+
+    /** What the topic has said so far. */
+    public Ballots ballots() {
+        ballots.know(self.epoch());
+        return ballots;
+    }
+
+    /** Whether this service may use the topic; if so, it has read what stood there when it first could. */
+    public Future<Boolean> usable() {
+        if (reader.failed() && !stopped) {
+            reader = log.usable(Topic.CONSORTIUM)
+                    .onFailure(kafkaIsAway -> looks = 0)
+                    .compose(this::join);
+            reader.onSuccess(joined -> look());
+        }
+        return reader.map(true).otherwise(false);
+    }
+
+    private Future<EventReader> join(boolean usable) {
+        if (!usable || stopped) {
+            return Future.failedFuture("the topic does not exist, or this service may not read and write it");
+        }
+        return log.readAll("amendments", Set.of(new TopicLane(Topic.CONSORTIUM, 0)), new Listener())
+                .compose(opened -> opened.caughtUp()
+                        .compose(v -> stopped ? opened.close() : Future.succeededFuture())
+                        .map(opened));
+    }
+
+    /** Tells the other members of an amendment and its signatures. */
+    public Future<Void> publish(Amendment amendment) {
+        Event signed = new AmendmentSigned(amendment);
+        return usable().compose(usable -> usable
+                        ? log.append(Topic.CONSORTIUM, 0, self.id().value(), List.of(signed))
+                        : Future.failedFuture(noTopic().exception()))
+                .compose(appended -> hear(List.of(signed)));
+    }
+
+    private static Problem noTopic() {
+        return Problems.unavailable("Kafka is away, or this service may not use the topic " + Topic.CONSORTIUM.wire()
+                + ". Its operator gives the rights with 'countersign topics create --rights'.");
+    }
+
+    /** The draft of an epoch that waits for seals on a lane, if this copy of the service has seen one. */
+    public Optional<BatchDrafted> epochDraft(int lane) {
+        return seals.epochDraft(lane);
+    }
+
+    /** Passes on a seal that was made with a recovery key. */
+    public Future<Void> seal(Seal seal) {
+        return log.append(Topic.SEALS, seal.batch().lane(), self.id().value(), List.of(new BatchSealed(seal)))
+                .mapEmpty();
+    }
+
+    private Future<Void> hear(List<Event> events) {
+        return work.compute(() -> {
+                    events.forEach(ballots()::hear);
+                    return events.stream().anyMatch(AmendmentSigned.class::isInstance);
+                })
+                .onSuccess(signed -> {
+                    if (signed) {
+                        look();
+                    }
+                })
+                .mapEmpty();
+    }
+
+    /** Does what is due: a lane may have entered an epoch, or an amendment may count. */
+    public void look() {
+        again = !looking.isComplete();
+        if (again || stopped || (!lost && settled == self.epoch().version() && agreed().isEmpty())) {
+            return;
+        }
+        looking = work.read(this::versions)
+                .compose(versions -> ask(versions).compose(v -> tell(versions)))
+                .onFailure(failure -> LOG.atInfo()
+                        .addKeyValue("failure", failure.getClass().getSimpleName())
+                        .log("failed to ask for an epoch, or to tell of one; retrying later"));
+        looking.onComplete(done -> {
+            if (again) {
+                work.run(this::look);
+            }
+        });
+    }
+
+    private List<Long> versions(Session session) {
+        return IntStream.range(0, self.document().lanes())
+                .mapToObj(lane -> self.rules(session, lane).version())
+                .toList();
+    }
+
+    /** The first that counts after the latest epoch. */
+    private Optional<Amendment> agreed() {
+        return ballots().after(self.epoch()).stream()
+                .filter(Ballot::counts)
+                .map(Ballot::amendment)
+                .filter(amendment -> Form.known().containsAll(amendment.forms()))
+                .findFirst();
+    }
+
+    private Future<?> ask(List<Long> versions) {
+        List<Future<?>> asked = new ArrayList<>();
+        for (int i = 0; i < versions.size(); i++) {
+            int lane = i;
+            Optional<Amendment> next = self.epochs().after(versions.get(lane));
+            (lane == 0 && next.isEmpty() ? agreed() : next)
+                    .filter(amendment ->
+                            self.epochs().at(versions.get(lane)).transactions().isSealedBy(self.id()))
+                    .filter(amendment -> pace.isDue(lane, amendment.version(), looks))
+                    .ifPresent(amendment -> asked.add(
+                            log.append(Topic.SEALS, lane, self.id().value(), List.of(new EpochAsked(amendment)))));
+        }
+        return Future.join(asked);
+    }
+
+    private Future<?> tell(List<Long> versions) {
+        if (!reader.succeeded()) {
+            return Future.succeededFuture();
+        }
+        boolean all = lost;
+        lost = false;
+        return work.compute(() -> untold(versions, all))
+                .compose(events -> events.isEmpty()
+                        ? Future.succeededFuture()
+                        : log.appendAll(Topic.CONSORTIUM, 0, self.id().value(), events)
+                                .compose(v -> hear(events)))
+                .onSuccess(v -> settled = Collections.min(versions))
+                .onFailure(failure -> lost |= all);
+    }
+
+    /** Whoever reads the topic takes an amendment only after the one before it: after a gap all is said again. */
+    private List<Event> untold(List<Long> versions, boolean all) {
+        List<Event> events = new ArrayList<>();
+        boolean gap = all;
+        for (Amendment amendment : self.epoch().amendments()) {
+            gap |= ballots.find(amendment.fingerprint()).filter(Ballot::counts).isEmpty();
+            if (gap) {
+                events.add(new AmendmentSigned(amendment));
+            }
+            for (int lane = 0; lane < versions.size(); lane++) {
+                boolean told =
+                        !gap && ballots.witnesses(amendment.fingerprint(), lane).contains(self.id());
+                if (!told && versions.get(lane) >= amendment.version()) {
+                    witness(amendment, lane).ifPresent(events::add);
+                }
+            }
+        }
+        if (all) {
+            ballots.after(self.epoch()).forEach(pending -> events.add(new AmendmentSigned(pending.amendment())));
+        }
+        return events;
+    }
+
+    private Optional<Event> witness(Amendment amendment, int lane) {
+        Digest fingerprint = amendment.fingerprint();
+        return self.keys(self.epochs().at(amendment.version()).epoch())
+                .map(keys -> self.sign(keys, EpochWitness.signedBytes(lane, fingerprint, self.id())))
+                .map(signature -> new EpochEntered(new EpochWitness(lane, fingerprint, self.id(), signature)));
+    }
+
+    /** Hears the topic. */
+    private final class Listener implements LaneHandler {
+        @Override
+        public Future<Void> handle(LanePoll poll) {
+            return hear(poll.events().toList());
+        }
+
+        @Override
+        public void lost(TopicLane lane, long from) {
+            lost = true;
+        }
+    }
+}

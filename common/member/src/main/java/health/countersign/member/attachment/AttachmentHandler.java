@@ -1,0 +1,212 @@
+package health.countersign.member.attachment;
+
+import health.countersign.domain.Answer;
+import health.countersign.domain.Digest;
+import health.countersign.domain.Form;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.member.answer.Reviewer;
+import health.countersign.member.content.Attachment;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.Attachments;
+import health.countersign.member.store.entry.Attachments.Row;
+import health.countersign.member.store.entry.Attachments.State;
+import health.countersign.member.store.entry.LooseFiles;
+import health.countersign.member.store.ledger.Cards;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.proposal.ProposalState;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.submit.Submitter;
+import health.countersign.platform.auth.OutboundClient;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fetches the files that entries name from other readers, checks them, and answers the changes that waited for that.
+ * Lives on the organization's event loop.
+ */
+public final class AttachmentHandler {
+    private static final long LOOK_MILLIS = 5_000;
+    private static final long SWEEP_MILLIS = 3_600_000;
+    private static final int AT_ONCE = 4;
+    private static final int SOURCES_AT_A_TIME = 5;
+    private static final int MOST_DOUBLINGS = 9;
+
+    /** An author proposes again what has expired, with the same files. */
+    private static final Duration AFTER_DEADLINE = Duration.ofDays(30);
+
+    private static final Logger LOG = LoggerFactory.getLogger(AttachmentHandler.class);
+
+    /** What an organization works with; without a client nobody can be asked. */
+    public record Tools(
+            Vertx vertx,
+            StoreExecutor work,
+            AttachmentFiles files,
+            Optional<OutboundClient> client,
+            InstantSource clock) {}
+
+    private final MemberIdentity self;
+    private final Tools tools;
+    private final StoreExecutor work;
+    private final Reviewer reviewer;
+    private final Submitter submitter;
+    private final Set<Digest> underWay = new HashSet<>();
+    private final List<Long> timers = new ArrayList<>();
+
+    public AttachmentHandler(MemberIdentity self, Tools tools, Reviewer reviewer, Submitter submitter) {
+        this.self = self;
+        this.tools = tools;
+        this.work = tools.work();
+        this.reviewer = reviewer;
+        this.submitter = submitter;
+        // After the write that wants them.
+        reviewer.whenFilesAreWanted(
+                () -> work.run(() -> work.write(session -> null).onSuccess(v -> look())));
+    }
+
+    public void start() {
+        timers.add(tools.vertx().setPeriodic(LOOK_MILLIS, tick -> look()));
+        timers.add(tools.vertx().setPeriodic(LOOK_MILLIS, SWEEP_MILLIS, tick -> sweep()));
+    }
+
+    public void stop() {
+        timers.forEach(tools.vertx()::cancelTimer);
+        timers.clear();
+    }
+
+    private void look() {
+        if (timers.isEmpty() || underWay.size() == AT_ONCE || !self.epoch().allows(Form.ATTACHMENTS)) {
+            return;
+        }
+        work.read(session -> new Attachments(session)
+                        .wanted(tools.clock().instant(), tools.files().areKept(), 2 * AT_ONCE))
+                .onSuccess(rows -> rows.forEach(this::begin))
+                .onFailure(AttachmentHandler::failed);
+    }
+
+    private void begin(Row row) {
+        Digest file = row.attachment().file();
+        if (underWay.size() < AT_ONCE && underWay.add(file)) {
+            tools.files()
+                    .check(row.attachment())
+                    .compose(state -> state == State.WANTED ? fetch(row) : Future.succeededFuture(state))
+                    .compose(state -> settle(row, state), failure -> postpone(row, failure))
+                    .onComplete(either -> underWay.remove(file))
+                    .onComplete(v -> look(), AttachmentHandler::failed);
+        }
+    }
+
+    private Future<State> fetch(Row row) {
+        return work.read(session -> sources(session, row))
+                .compose(sources -> {
+                    Future<Void> fetched = Future.failedFuture("'auth.outbound.services' names no other reader of it");
+                    for (OrganizationId source : sources) {
+                        fetched = fetched.recover(failure -> fetch(row.attachment(), source));
+                    }
+                    return fetched;
+                })
+                .compose(v -> tools.files().check(row.attachment()))
+                .compose(state -> state == State.WANTED
+                        ? Future.failedFuture("the store did not keep it")
+                        : Future.succeededFuture(state));
+    }
+
+    private Future<Void> fetch(Attachment attachment, OrganizationId source) {
+        return tools.client()
+                .orElseThrow()
+                .download(
+                        source,
+                        "/v1/attachments/" + attachment.file(),
+                        bytes -> tools.files().receive(attachment, bytes))
+                .recover(failure -> Future.failedFuture(source + ": " + failure.getMessage()));
+    }
+
+    /** Its author, who has answered, and the other parties; of many, others at each try. */
+    private List<OrganizationId> sources(Session session, Row row) {
+        Header header = new Proposals(session).find(row.change()).orElseThrow().header();
+        Stream<OrganizationId> approvers = new Changes(session)
+                .find(row.change()).stream()
+                        .flatMap(committed -> committed.evidence().approvals().stream())
+                        .map(Answer::organization);
+        Stream<OrganizationId> parties = Stream.concat(
+                        Stream.of(header.parties()), new Cards(session).parties(row.card()).stream())
+                .flatMap(each -> self.epoch().members(each).stream());
+        List<OrganizationId> all = Stream.of(Stream.of(header.author()), approvers, parties)
+                .flatMap(some -> some)
+                .distinct()
+                .filter(other -> !other.equals(self.id()) && self.document().reads(other, header.section()))
+                .filter(other ->
+                        tools.client().filter(client -> client.knows(other)).isPresent())
+                .toList();
+        return IntStream.range(0, Math.min(SOURCES_AT_A_TIME, all.size()))
+                .mapToObj(turn -> all.get((row.tries() * SOURCES_AT_A_TIME + turn) % all.size()))
+                .toList();
+    }
+
+    /** An answer that the log does not take is said again like any other. */
+    private Future<Void> settle(Row row, State state) {
+        return work.write(session -> settle(session, row, state))
+                .compose(answer -> answer.map(
+                                given -> submitter.send(given, row.card()).otherwiseEmpty())
+                        .orElseGet(Future::succeededFuture));
+    }
+
+    private Optional<Answer> settle(Session session, Row row, State state) {
+        Attachments attachments = new Attachments(session);
+        if (!attachments.set(row, state)) {
+            new LooseFiles(session).add(row.attachment().file(), Instant.EPOCH);
+            return Optional.empty();
+        }
+        boolean waits = new Proposals(session)
+                .state(row.change())
+                .filter(Set.of(ProposalState.PENDING, ProposalState.ENDORSED)::contains)
+                .isPresent();
+        return waits && attachments.of(row.change()) != State.WANTED
+                ? reviewer.renew(session, row.change())
+                : Optional.empty();
+    }
+
+    /** For a second at first, and for some minutes at most. */
+    private Future<Void> postpone(Row row, Throwable failure) {
+        LOG.atWarn()
+                .addKeyValue("change", row.change())
+                .addKeyValue("failure", OutboundClient.shortened(String.valueOf(failure.getMessage())))
+                .log("failed to fetch the file of an attachment; retrying later");
+        return work.write(session -> {
+            new Attachments(session)
+                    .postpone(row, tools.clock().instant().plusSeconds(1L << Math.min(row.tries(), MOST_DOUBLINGS)));
+            return null;
+        });
+    }
+
+    private void sweep() {
+        if (self.epoch().allows(Form.ATTACHMENTS)) {
+            work.writePatiently(session -> {
+                        new Attachments(session).release(tools.clock().instant().minus(AFTER_DEADLINE));
+                        return null;
+                    })
+                    .compose(v -> tools.files().sweep())
+                    .onFailure(AttachmentHandler::failed);
+        }
+    }
+
+    private static void failed(Throwable failure) {
+        LOG.atWarn()
+                .addKeyValue("failure", failure.getClass().getSimpleName())
+                .log("failed to see to attachments; retrying later");
+    }
+}

@@ -1,0 +1,60 @@
+package health.countersign.member.card;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Form;
+import health.countersign.domain.Header;
+import health.countersign.domain.Proposal;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.ledger.MissingContents;
+import health.countersign.member.store.ledger.PartialCards;
+import health.countersign.member.store.ledger.PartialCards.Why;
+import java.time.Instant;
+import java.util.List;
+
+/** What it means for this organization that committed changes name it as a reader by consent, or no longer do. */
+public final class ConsentReading {
+
+    private final MemberIdentity self;
+    private final Session session;
+
+    public ConsentReading(MemberIdentity self, Session session) {
+        this.self = self;
+        this.session = session;
+    }
+
+    /** A change is committed, and its content is on the card if it has come. */
+    public void commit(Proposal change, Instant now) {
+        Header header = change.header();
+        if (!self.epoch().allows(Form.CONSENT)
+                || self.isAmong(header.parties())
+                || header.erasure().isPresent()) {
+            return;
+        }
+        CardId card = header.card();
+        PartialCards partial = new PartialCards(session);
+        List<Why> before = partial.of(card);
+        boolean named = header.readers().contains(self.id());
+        if (!named && !before.contains(Why.READER_ONLY)) {
+            return;
+        }
+        Consents consents = new Consents(self, session, card);
+        if (!consents.permitted(now).containsKey(self.id()) && !(named && consents.isIncomplete())) {
+            partial.add(card, Why.READER_ONLY);
+            partial.add(card, Why.NO_LONGER_READER);
+            // Nobody gives these any more.
+            MissingContents missing = new MissingContents(session);
+            missing.of(card).forEach(each -> missing.remove(each.change()));
+        } else if (!before.equals(List.of(Why.READER_ONLY))) {
+            before.forEach(why -> partial.remove(card, why));
+            partial.add(card, Why.READER_ONLY);
+            new Changes(session)
+                    .ofCard(card)
+                    .forEach(earlier ->
+                            new EntryFill(self, session).want(earlier.evidence().proposal()));
+        } else if (!named) {
+            new EntryFill(self, session).want(change); // its author had not seen the consent yet
+        }
+    }
+}

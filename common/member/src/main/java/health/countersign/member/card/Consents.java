@@ -1,0 +1,158 @@
+package health.countersign.member.card;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Form;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.review.resource.FhirJson;
+import health.countersign.member.review.resource.Permit;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.Entries;
+import health.countersign.member.store.entry.Entries.Stored;
+import health.countersign.member.store.ledger.CardReaders;
+import health.countersign.member.store.ledger.MissingContents;
+import health.countersign.member.store.ledger.SectionKeyTable;
+import health.countersign.member.store.proposal.ContentState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Who may read a card by the Consents on it. A consent begins when it is committed, and ends as soon as that is
+ * proposed.
+ */
+public final class Consents {
+
+    private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(10);
+
+    private final MemberIdentity self;
+    private final Session session;
+    private final CardId card;
+
+    public Consents(MemberIdentity self, Session session, CardId card) {
+        this.self = self;
+        this.session = session;
+        this.card = card;
+    }
+
+    /** Whom the card's Consents permit now, as this organization's authors see it; each with the change that does. */
+    public Map<OrganizationId, ChangeId> permitted(Instant now) {
+        List<Stored> committed = self.epoch().allows(Form.CONSENT) ? committed() : List.of();
+        return committed.isEmpty()
+                ? Map.of()
+                : permitted(committed, proposed(true).toList(), permit -> permit.holds(now));
+    }
+
+    /** Whom these entries of a change permit themselves. */
+    public Set<OrganizationId> given(List<JsonNode> resources, Instant now) {
+        return given(resources, permit -> permit.holds(now));
+    }
+
+    /** Whether a change that was refused is for somebody whose consent has ended since. */
+    public boolean overtook(Header header, Instant now) {
+        return header.section() != Section.CONSENT && !permitted(now).keySet().containsAll(outsiders(header));
+    }
+
+    /**
+     * Whether Consents permit all who could read a change and are no parties.
+     *
+     * @param appended when the log took it; by that clock or by this organization's they must
+     */
+    public boolean allow(Proposal change, List<JsonNode> resources, Instant appended, Instant here) {
+        Header header = change.header();
+        Set<OrganizationId> outsiders = outsiders(header);
+        if (outsiders.isEmpty()) {
+            return true;
+        }
+        Predicate<Permit> holds = permit -> Stream.of(appended, here)
+                .anyMatch(time -> permit.holds(time.minus(CLOCKS_DIFFER), time.plus(CLOCKS_DIFFER)));
+        Set<ChangeId> needs = header.needs();
+        Map<Boolean, List<Stored>> open = proposed(false)
+                .filter(entry -> !entry.change().equals(change.id()))
+                .collect(Collectors.partitioningBy(entry -> needs.contains(entry.change())));
+        Map<String, Stored> standing = new HashMap<>();
+        Stream.concat(committed().stream(), open.get(true).stream()).forEach(entry -> standing.put(entry.id(), entry));
+        outsiders.removeAll(permitted(standing.values(), open.get(false), holds).keySet());
+        outsiders.removeAll(given(resources, holds));
+        return outsiders.isEmpty();
+    }
+
+    /** The readers that a change names, and who else has its key or may ask for it. */
+    private Set<OrganizationId> outsiders(Header header) {
+        Set<OrganizationId> outsiders = new HashSet<>(header.readers());
+        if (self.epoch().allows(Form.CONSENT)
+                && !header.bringsKeys()
+                && !new CardReaders(session).of(card).isEmpty()) {
+            new SectionKeyTable(session)
+                    .find(card, header.section(), header.content().key()).stream()
+                            .flatMap(keys -> new Heritage(self, session, card).reached(keys.change()).stream())
+                            .filter(organization -> self.document().reads(organization, header.section()))
+                            .forEach(outsiders::add);
+        }
+        outsiders.removeIf(organization -> self.epoch().names(header.parties(), organization)
+                || self.document().organization(organization).isEmpty());
+        return outsiders;
+    }
+
+    /** @param later versions that are proposed: a reader must be in each of them */
+    private Map<OrganizationId, ChangeId> permitted(
+            Collection<Stored> standing, List<Stored> later, Predicate<Permit> holds) {
+        Map<OrganizationId, ChangeId> permitted = new TreeMap<>();
+        if (isIncomplete()) {
+            return permitted;
+        }
+        for (Stored consent : standing) {
+            Set<OrganizationId> readers = readers(consent, holds);
+            later.stream()
+                    .filter(next -> next.id().equals(consent.id()))
+                    .forEach(next -> readers.retainAll(readers(next, holds)));
+            readers.forEach(reader -> permitted.putIfAbsent(reader, consent.change()));
+        }
+        return permitted;
+    }
+
+    /** Whether a committed change of the section has not arrived here: it may end any consent. */
+    public boolean isIncomplete() {
+        return new MissingContents(session)
+                .of(card).stream()
+                        .anyMatch(missing ->
+                                missing.section() == Section.CONSENT && missing.why() != ContentState.DAMAGED);
+    }
+
+    private Set<OrganizationId> readers(Stored consent, Predicate<Permit> holds) {
+        return given(List.of(FhirJson.read(consent.body().array())), holds);
+    }
+
+    private Set<OrganizationId> given(List<JsonNode> resources, Predicate<Permit> holds) {
+        return resources.stream()
+                .filter(resource -> resource.path("resourceType").asText().equals(Permit.TYPE))
+                .flatMap(consent -> Permit.of(consent, self.epoch().amendment()).stream())
+                .filter(holds)
+                .flatMap(permit -> permit.readers().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private List<Stored> committed() {
+        return new Entries(session).current(card, Permit.TYPE);
+    }
+
+    private Stream<Stored> proposed(boolean own) {
+        return new Entries(session)
+                .proposed(card, own).stream().filter(entry -> entry.type().equals(Permit.TYPE));
+    }
+}

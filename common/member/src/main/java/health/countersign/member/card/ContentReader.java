@@ -1,0 +1,60 @@
+package health.countersign.member.card;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.Header;
+import health.countersign.domain.MalformedException;
+import health.countersign.member.content.Content;
+import health.countersign.member.content.ContentCipher;
+import health.countersign.member.content.ContentLeaves;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.keys.SectionKeys;
+import health.countersign.member.review.resource.SectionTable.UnsupportedTypeException;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.SectionKeyTable;
+import java.util.List;
+import java.util.Optional;
+
+/** Opens the contents of changes with the section keys of the store. */
+public final class ContentReader {
+    private final MemberIdentity self;
+    private final Session session;
+
+    public ContentReader(MemberIdentity self, Session session) {
+        this.self = self;
+        this.session = session;
+    }
+
+    /** Reads the content of a change, as far as this organization may. */
+    public ReadResult read(Header header, Optional<Bytes> ciphertext) {
+        if (!self.reads(header.section())
+                || (ciphertext.isEmpty() && !self.reads(header))
+                || self.isErased(session, header)) {
+            return new ReadResult.Closed();
+        }
+        Optional<SectionKeys> keys = new SectionKeyTable(session)
+                .find(header.card(), header.section(), header.content().key())
+                .map(SectionKeyTable.SectionKeyRow::keys);
+        if (keys.isEmpty() || ciphertext.isEmpty()) {
+            return new ReadResult.Waiting();
+        }
+        return ContentCipher.decrypt(keys.get().section().array(), header, ciphertext.get())
+                .map(plain -> compare(plain, header, keys.get()))
+                .orElseGet(() -> new ReadResult.Damaged(RefusalReason.CONTENT_UNREADABLE));
+    }
+
+    private static ReadResult compare(byte[] plain, Header header, SectionKeys keys) {
+        try {
+            Content content = Content.of(plain);
+            List<JsonNode> resources =
+                    content.entries().stream().map(Content.Entry::resource).toList();
+            return ContentLeaves.of(content, resources).commitment().equals(header.commitment())
+                    ? new ReadResult.Opened(content, resources, keys)
+                    : new ReadResult.Damaged(RefusalReason.COMMITMENT_DIFFERS);
+        } catch (UnsupportedTypeException e) {
+            return new ReadResult.Damaged(RefusalReason.TYPE_UNSUPPORTED);
+        } catch (MalformedException e) {
+            return new ReadResult.Damaged(RefusalReason.CONTENT_UNREADABLE);
+        }
+    }
+}

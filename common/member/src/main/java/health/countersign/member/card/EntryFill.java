@@ -1,0 +1,92 @@
+package health.countersign.member.card;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.Proposal;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.keys.SectionKeys;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.Entries;
+import health.countersign.member.store.entry.Entries.Stored;
+import health.countersign.member.store.entry.ResourceIndex;
+import health.countersign.member.store.ledger.MissingContents;
+import health.countersign.member.store.ledger.SectionKeyTable;
+import health.countersign.member.store.proposal.ContentState;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.StoredProposal;
+import health.countersign.member.store.proposal.Touches;
+import java.util.List;
+import java.util.Optional;
+
+/** Brings the content of committed changes onto the card, whenever it is there. */
+public final class EntryFill {
+    private final MemberIdentity self;
+    private final Session session;
+
+    public EntryFill(MemberIdentity self, Session session) {
+        this.self = self;
+        this.session = session;
+    }
+
+    /** Makes those entries of a committed change the card's current ones that no later change has replaced. */
+    public void fill(Proposal proposal) {
+        Header header = proposal.header();
+        if (header.erasure().isPresent() || self.isErased(session, header)) {
+            return;
+        }
+        List<Stored> entries = keys(header)
+                .map(keys -> commit(proposal, entries(proposal), keys))
+                .orElse(List.of());
+        if (entries.isEmpty() && self.reads(header)) {
+            new MissingContents(session).add(proposal.id(), header.card(), header.section());
+        }
+    }
+
+    /** A committed change is opened to this organization: it is missing, and asked for, unless it is here. */
+    void want(Proposal change) {
+        Header header = change.header();
+        if (self.reads(header.section())
+                && header.erasure().isEmpty()
+                && !self.isErased(session, header)
+                && new Entries(session).of(change.id()).isEmpty()) {
+            new MissingContents(session).add(change.id(), header.card(), header.section());
+        }
+    }
+
+    private List<Stored> entries(Proposal proposal) {
+        List<Stored> known = new Entries(session).of(proposal.id());
+        if (!known.isEmpty()) {
+            return known;
+        }
+        Proposals proposals = new Proposals(session);
+        Optional<Bytes> ciphertext = proposals.find(proposal.id()).flatMap(StoredProposal::ciphertext);
+        ReadResult reading = new ContentReader(self, session).read(proposal.header(), ciphertext);
+        if (reading instanceof ReadResult.Opened opened) {
+            new Entries(session).add(proposal, opened.content());
+            proposals.content(proposal.id(), ContentState.OPEN);
+            new MissingContents(session).remove(proposal.id());
+        } else if (reading instanceof ReadResult.Damaged) {
+            proposals.content(proposal.id(), ContentState.DAMAGED);
+        }
+        return new Entries(session).of(proposal.id());
+    }
+
+    private Optional<SectionKeys> keys(Header header) {
+        return new SectionKeyTable(session)
+                .find(header.card(), header.section(), header.content().key())
+                .map(SectionKeyTable.SectionKeyRow::keys);
+    }
+
+    private List<Stored> commit(Proposal proposal, List<Stored> entries, SectionKeys keys) {
+        Touches touches = new Touches(session);
+        for (Stored entry : entries) {
+            Optional<ChangeId> current = touches.current(proposal.header().card(), keys.touch(entry.name()));
+            if (current.equals(Optional.of(proposal.id()))) {
+                new Entries(session).commit(proposal.header().card(), entry);
+                new ResourceIndex(session, self.id()).put(proposal.header().card(), entry);
+            }
+        }
+        return entries;
+    }
+}

@@ -1,0 +1,78 @@
+package health.countersign.member.card;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Handover;
+import health.countersign.domain.Header;
+import health.countersign.domain.Parties;
+import health.countersign.domain.TouchKey;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.CardReaders;
+import health.countersign.member.store.ledger.Cards;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.ledger.MissingContents;
+import health.countersign.member.store.ledger.PartialCards;
+import health.countersign.member.store.ledger.PartialCards.Why;
+import health.countersign.member.store.proposal.ContentState;
+import health.countersign.member.store.proposal.Touches;
+import java.util.stream.Stream;
+
+/** What it means for this organization that a card gets other parties. */
+public final class Handovers {
+    private final MemberIdentity self;
+    private final Session session;
+
+    public Handovers(MemberIdentity self, Session session) {
+        this.self = self;
+        this.session = session;
+    }
+
+    /** Whether the card of a change was handed over, and has other parties than the change names. */
+    public static boolean overtook(Session session, Header header) {
+        return new Cards(session)
+                        .parties(header.card())
+                        .filter(now -> !now.equals(header.parties()))
+                        .isPresent()
+                && wasHandedOver(session, header.card());
+    }
+
+    private static boolean wasHandedOver(Session session, CardId card) {
+        return new Touches(session)
+                .current(card, TouchKey.structural(card, TouchKey.CARD))
+                .flatMap(new Changes(session)::find)
+                .flatMap(last -> last.evidence().header().handover())
+                .isPresent();
+    }
+
+    /** A handover is committed: what it opens to this organization is missing, and is asked of the other readers. */
+    public void commit(Header header, Handover handover) {
+        CardId card = header.card();
+        new Cards(session).handOver(card, Parties.of(handover.parties()));
+        PartialCards partial = new PartialCards(session);
+        if (handover.parties().contains(self.id())) {
+            new Changes(session)
+                    .ofCard(card).stream()
+                            .map(earlier -> earlier.evidence().proposal())
+                            .filter(earlier -> handover.history()
+                                    || CardReaders.comesWithCard(
+                                            earlier.header().section()))
+                            .forEach(new EntryFill(self, session)::want);
+            Stream.of(Why.NO_LONGER_PARTY, Why.READER_ONLY, Why.NO_LONGER_READER)
+                    .forEach(why -> partial.remove(card, why));
+            if (handover.history()) {
+                partial.remove(card, Why.HISTORY_NOT_SHARED);
+            } else if (!self.isAmong(header.parties())) {
+                partial.add(card, Why.HISTORY_NOT_SHARED);
+            }
+        } else if (self.isAmong(header.parties())) {
+            partial.add(card, Why.NO_LONGER_PARTY);
+        }
+    }
+
+    /** Whether a card was handed over, and what it opened to this organization is still on its way. */
+    public boolean isArriving(CardId card) {
+        return wasHandedOver(session, card)
+                && new MissingContents(session)
+                        .of(card).stream().anyMatch(missing -> missing.why() != ContentState.DAMAGED);
+    }
+}

@@ -1,0 +1,135 @@
+package health.countersign.member.card;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Section;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.review.CardEntry;
+import health.countersign.member.review.CardState;
+import health.countersign.member.review.resource.FhirReference;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.Entries;
+import health.countersign.member.store.entry.Entries.Stored;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A card as the store has it: what is committed, and on top of it what open proposals would make of it. */
+public final class StoredCard implements CardState {
+    private final MemberIdentity self;
+    private final Entries entries;
+    private final ParsedEntries resources;
+    private final CardId card;
+    private final Set<ChangeId> builtOn;
+    private final boolean own;
+    /** What was found: several rules follow the same references. */
+    private final Map<FhirReference, Optional<Stored>> found = new HashMap<>();
+
+    private final Map<String, List<CardEntry>> listed = new HashMap<>();
+    private List<Stored> proposed;
+
+    private StoredCard(
+            MemberIdentity self,
+            Session session,
+            ParsedEntries resources,
+            CardId card,
+            Set<ChangeId> builtOn,
+            boolean own) {
+        this.self = self;
+        this.entries = new Entries(session);
+        this.resources = resources;
+        this.card = card;
+        this.builtOn = builtOn;
+        this.own = own;
+    }
+
+    /** The card as a reviewer of a change sees it that needs these other changes. */
+    public static StoredCard underReview(
+            MemberIdentity self, Session session, ParsedEntries resources, CardId card, Set<ChangeId> needs) {
+        return new StoredCard(self, session, resources, card, needs, false);
+    }
+
+    /** The card as its own author sees it, with what is on its way to the log. */
+    public static StoredCard forAuthor(MemberIdentity self, Session session, ParsedEntries resources, CardId card) {
+        return new StoredCard(self, session, resources, card, Set.of(), true);
+    }
+
+    @Override
+    public boolean reads(Section section) {
+        return self.reads(section);
+    }
+
+    @Override
+    public Optional<CardEntry> find(FhirReference reference) {
+        return stored(reference).map(resources::entry);
+    }
+
+    /** The version that a reference means. */
+    public Optional<Stored> stored(FhirReference reference) {
+        return reference.isLocal() ? found.computeIfAbsent(reference, this::look) : Optional.empty();
+    }
+
+    @Override
+    public Optional<CardEntry> foundation(FhirReference reference) {
+        if (!reference.isLocal()) {
+            return Optional.empty();
+        }
+        return last(proposed(reference).stream().filter(this::isBuiltOn))
+                .or(() -> current(reference))
+                .map(resources::entry);
+    }
+
+    private Optional<Stored> look(FhirReference reference) {
+        List<Stored> proposed = proposed(reference);
+        return last(proposed.stream().filter(this::isBuiltOn))
+                .or(() -> last(proposed.stream()))
+                .or(() -> current(reference));
+    }
+
+    private List<Stored> proposed(FhirReference reference) {
+        return proposed().stream()
+                .filter(entry -> reference.means(entry.type(), entry.id()))
+                .toList();
+    }
+
+    private List<Stored> proposed() {
+        if (proposed == null) {
+            proposed = entries.proposed(card, own);
+        }
+        return proposed;
+    }
+
+    private Optional<Stored> current(FhirReference reference) {
+        return entries.current(card, reference.type(), reference.id());
+    }
+
+    private boolean isBuiltOn(Stored entry) {
+        return builtOn.contains(entry.change());
+    }
+
+    @Override
+    public Stream<CardEntry> entries(String type) {
+        return listed.computeIfAbsent(type, this::list).stream();
+    }
+
+    private List<CardEntry> list(String type) {
+        Map<String, Stored> latest = new LinkedHashMap<>();
+        entries.current(card, type).forEach(entry -> latest.put(entry.name(), entry));
+        proposed().stream().filter(entry -> entry.type().equals(type)).forEach(entry -> {
+            Stored known = latest.get(entry.name());
+            boolean keep = known != null && isBuiltOn(known) && !isBuiltOn(entry);
+            if (!keep) {
+                latest.put(entry.name(), entry);
+            }
+        });
+        return latest.values().stream().map(resources::entry).toList();
+    }
+
+    private static Optional<Stored> last(Stream<Stored> versions) {
+        return versions.reduce((earlier, later) -> later);
+    }
+}

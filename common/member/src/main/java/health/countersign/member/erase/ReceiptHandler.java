@@ -1,0 +1,125 @@
+package health.countersign.member.erase;
+
+import health.countersign.domain.ErasureReceipt;
+import health.countersign.domain.Event;
+import health.countersign.domain.Form;
+import health.countersign.domain.Signature;
+import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.keys.OrganizationKeys;
+import health.countersign.member.store.Erasures;
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.Topic;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * After an erasure, has the files of attachments deleted and those of the store rewritten, then signs the receipt;
+ * keeps the receipts of all holders. Lives on the organization's event loop.
+ */
+public final class ReceiptHandler {
+
+    private static final long LOOK_MILLIS = 3_000;
+    private static final int LOOKS_TO_REPEAT = 20;
+    private static final Logger LOG = LoggerFactory.getLogger(ReceiptHandler.class);
+
+    private final Vertx vertx;
+    private final MemberIdentity self;
+    private final StoreExecutor work;
+    private final EventLog log;
+    private final AttachmentFiles files;
+    private Future<?> looking = Future.succeededFuture();
+
+    /** The log may have lost receipts that it had shown: at the start, and when it has lost the end of a lane. */
+    private boolean all = true;
+
+    private long looks;
+    private long timer = -1;
+
+    public ReceiptHandler(Vertx vertx, MemberIdentity self, StoreExecutor work, EventLog log, AttachmentFiles files) {
+        this.files = files;
+        this.vertx = vertx;
+        this.self = self;
+        this.work = work;
+        this.log = log.aside();
+    }
+
+    public void start() {
+        timer = vertx.setPeriodic(LOOK_MILLIS, tick -> look());
+    }
+
+    public void stop() {
+        vertx.cancelTimer(timer);
+    }
+
+    /** Says all its receipts again. */
+    public void repeat() {
+        all = true;
+    }
+
+    /** Keeps a receipt from the log, if it is its organization's. */
+    public Future<Void> hear(ErasureReceipt receipt) {
+        return work.write(session -> {
+            self.recall(session);
+            if (receipt.verifies(self.epoch(), self.signatures())) {
+                new Erasures(session).add(receipt);
+            }
+            return null;
+        });
+    }
+
+    private void look() {
+        if (!looking.isComplete() || !self.epoch().allows(Form.ERASURE)) {
+            return;
+        }
+        boolean everything = all;
+        boolean due = looks++ % LOOKS_TO_REPEAT == 0;
+        all = false;
+        looking = scrub().compose(
+                        scrubbed -> scrubbed || due || everything ? confirm(everything) : Future.succeededFuture())
+                .onFailure(failure -> {
+                    all = true;
+                    LOG.atWarn()
+                            .addKeyValue("failure", failure.getClass().getSimpleName())
+                            .log("failed to finish an erasure, or to send its receipt; retrying");
+                });
+    }
+
+    /** Whether there was anything to do. */
+    private Future<Boolean> scrub() {
+        return work.readCommitted(session -> new Erasures(session).unscrubbed())
+                .compose(duties -> duties.isEmpty()
+                        ? Future.succeededFuture(false)
+                        : files.sweep()
+                                .compose(v -> work.scrub())
+                                .compose(v -> work.write(session -> {
+                                    duties.forEach(new Erasures(session)::scrubbed);
+                                    return true;
+                                })));
+    }
+
+    private Future<?> confirm(boolean everything) {
+        return work.read(session ->
+                        everything ? new Erasures(session).done() : new Erasures(session).unconfirmed(self.id()))
+                .compose(
+                        duties -> Future.join(duties.stream().map(this::confirm).toList()));
+    }
+
+    private Future<?> confirm(Erasures.Duty duty) {
+        Optional<OrganizationKeys> own = self.keys(self.epoch());
+        if (own.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        Signature signature = self.sign(own.get(), ErasureReceipt.signedBytes(duty.change(), self.id()));
+        return log.append(
+                Topic.KEYS,
+                self.lane(duty.card()),
+                "receipt/%s/%s".formatted(duty.change(), self.id()),
+                List.of(new Event.ErasureConfirmed(new ErasureReceipt(duty.change(), self.id(), signature))));
+    }
+}

@@ -1,0 +1,76 @@
+package health.countersign.member.fhir.plan;
+
+import health.countersign.member.fhir.plan.BundleRequest.Entry;
+import health.countersign.member.fhir.search.SearchQuery;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.Resource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/** The searches on which depends what a Bundle makes. They may name entries of the Bundle. */
+final class BundleConditions {
+    private final Session session;
+    private final BundleRequest bundle;
+    private final BundleLinks links;
+    private final Map<Integer, ConditionalWrite> open = new HashMap<>();
+    private final Map<String, Integer> searches = new HashMap<>();
+
+    BundleConditions(Session session, BundleRequest bundle, BundleLinks links) {
+        this.session = session;
+        this.bundle = bundle;
+        this.links = links;
+    }
+
+    /**
+     * What a condition finds.
+     *
+     * @param resource on this server
+     * @param twin an earlier entry of the Bundle with the same condition
+     */
+    record Match(Optional<Resource> resource, Optional<Integer> twin) {}
+
+    /** Those that found nothing, by their places: that must stay so until the entries are made. */
+    Map<Integer, ConditionalWrite> open() {
+        return open;
+    }
+
+    /** Whether an entry depends on which entry of this server another one of the Bundle is. */
+    boolean namesOthers(Entry entry) {
+        return entry.condition().stream()
+                .flatMap(search -> SearchQuery.parameters(search).stream())
+                .anyMatch(parameter -> links.place(entry, parameter.getValue()).isPresent());
+    }
+
+    /**
+     * Looks for what an entry wants to be there, or not.
+     *
+     * @param names type and id on this server of the entries of the Bundle
+     */
+    Match find(int place, IntFunction<String> names) {
+        ConditionalWrite condition = read(place, names);
+        Optional<Integer> twin = Optional.ofNullable(searches.putIfAbsent(condition.search(), place));
+        Optional<Resource> resource = twin.isPresent() ? Optional.empty() : condition.find(session);
+        if (twin.isEmpty() && resource.isEmpty()) {
+            open.put(place, condition);
+        }
+        return new Match(resource, twin);
+    }
+
+    /** Takes an entry for one that is to be made, as was found out before. */
+    void keep(int place, IntFunction<String> names) {
+        if (bundle.entries().get(place).condition().isPresent()) {
+            open.put(place, read(place, names));
+        }
+    }
+
+    private ConditionalWrite read(int place, IntFunction<String> names) {
+        Entry entry = bundle.entries().get(place);
+        return new ConditionalWrite(
+                entry.type(),
+                entry.condition().orElseThrow(),
+                bundle.sender(),
+                value -> links.place(entry, value).map(names::apply).orElse(value));
+    }
+}

@@ -1,0 +1,61 @@
+package health.countersign.member.fhir.search;
+
+import health.countersign.domain.CardId;
+import health.countersign.member.store.entry.JoinedCards;
+import health.countersign.member.store.entry.Resource;
+import health.countersign.member.store.entry.Resources;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.Permission;
+import health.countersign.platform.http.Problems;
+import java.util.Optional;
+import java.util.Set;
+
+/** Which resources a caller may read: all of some types, or those of one patient. */
+public record ReadAccess(Caller caller, Permission permission, Set<CardId> patient) {
+    public static ReadAccess of(Resources resources, Caller caller, Permission permission) {
+        return new ReadAccess(
+                caller,
+                permission,
+                caller.patient().map(new JoinedCards(resources)::ofPatient).orElse(Set.of()));
+    }
+
+    /** Refuses a caller who may read nothing of this type. */
+    public void require(String type) {
+        if (!may(type)) {
+            throw Problems.forbidden("The token has no scope to read this type.")
+                    .exception();
+        }
+    }
+
+    /** Refuses a caller who may not write this type on this card. */
+    public void requireWrite(String type, CardId card) {
+        if (!may(type, card)) {
+            throw Problems.forbidden("The token has no scope to write this type.")
+                    .exception();
+        }
+    }
+
+    public boolean may(String type) {
+        return switch (caller.access(permission, type)) {
+            case ALL -> true;
+            case PATIENT -> !patient.isEmpty();
+            case NONE -> false;
+        };
+    }
+
+    public boolean may(Resource resource) {
+        return may(resource.type(), resource.card());
+    }
+
+    public boolean may(String type, CardId card) {
+        return may(type) && only(type).map(cards -> cards.contains(card)).orElse(true);
+    }
+
+    /** The cards that are open to the caller; empty if all are. */
+    Optional<Set<CardId>> only(String type) {
+        return switch (caller.access(permission, type)) {
+            case PATIENT -> Optional.of(patient);
+            default -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,195 @@
+package health.countersign.member.seal;
+
+import health.countersign.domain.Amendment;
+import health.countersign.domain.BatchCondition;
+import health.countersign.domain.BatchPosition;
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.BatchDrafted;
+import health.countersign.domain.Event.BatchObjected;
+import health.countersign.domain.Event.BatchSealed;
+import health.countersign.domain.Form;
+import health.countersign.domain.LaneState;
+import health.countersign.domain.MalformedException;
+import health.countersign.domain.Objection;
+import health.countersign.domain.Objection.Violation;
+import health.countersign.domain.Seal;
+import health.countersign.ledger.Draft;
+import health.countersign.ledger.Rules;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.keys.OrganizationKeys;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.Lanes;
+import health.countersign.member.store.proposal.EarlyDrafts;
+import health.countersign.member.store.proposal.Signed;
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.LanePoll;
+import health.countersign.platform.log.Topic;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Seals the drafts that continue a lane as this organization knows it, or says what is wrong with them. */
+public final class SealHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(SealHandler.class);
+
+    private final MemberIdentity self;
+    private final StoreExecutor work;
+    private final AppliedLanes lanes;
+    private final EventLog log;
+    private final Map<Integer, BatchDrafted> epochs = new ConcurrentHashMap<>();
+    private final LedgerTime ledgerTime = new LedgerTime(System::nanoTime);
+
+    public SealHandler(MemberIdentity self, StoreExecutor work, AppliedLanes lanes, EventLog log) {
+        this.self = self;
+        this.work = work;
+        this.lanes = lanes;
+        this.log = log;
+    }
+
+    /** Judges the drafts of a poll; a draft that comes too early is kept until its time. */
+    public Future<Void> handle(LanePoll poll) {
+        Future<Void> done = Future.succeededFuture();
+        for (Event event : poll.events().toList()) {
+            if (event instanceof BatchDrafted && !wasEverSealer()) {
+                ledgerTime.sealed(poll.lane());
+            } else if (event instanceof BatchDrafted drafted && drafted.batch().lane() == poll.lane()) {
+                done = done.compose(v -> lanes.judge(poll.lane(), (session, state) -> answer(session, drafted, state)))
+                        .compose(answer -> answer.map(this::send)
+                                .orElseGet(() -> work.write(session -> keep(session, drafted))
+                                        .compose(
+                                                kept -> advanced(drafted.batch().lane()))));
+            }
+        }
+        return done;
+    }
+
+    /** Who was not need not look at drafts, whichever version their lanes are in. */
+    private boolean wasEverSealer() {
+        return LongStream.rangeClosed(1, self.epoch().version())
+                .anyMatch(version -> self.epochs().at(version).transactions().isSealedBy(self.id()));
+    }
+
+    /** The next batch of a lane came. */
+    public void came(int lane) {
+        ledgerTime.came(lane);
+        epochs.remove(lane);
+    }
+
+    /** The draft of an epoch that would be right as the next of its lane, if this copy of the service has seen one. */
+    public Optional<BatchDrafted> epochDraft(int lane) {
+        return Optional.ofNullable(epochs.get(lane));
+    }
+
+    /** How long the ledger takes for a batch, lately. */
+    public long ledgerNanos() {
+        return ledgerTime.usual();
+    }
+
+    /** The lane went on: what waited for it can be judged. */
+    public Future<Void> advanced(int lane) {
+        return work.read(session -> {
+                    long next = new Lanes(session).state(lane).seq() + 1;
+                    return new EarlyDrafts(session).at(lane, next);
+                })
+                .compose(drafts -> {
+                    Future<Void> done = Future.succeededFuture();
+                    for (BatchDrafted drafted : drafts) {
+                        done = done.compose(v ->
+                                        lanes.judgeLatest(lane, (session, state) -> answer(session, drafted, state)))
+                                .compose(answer -> answer.map(this::send).orElseGet(Future::succeededFuture));
+                    }
+                    return done.compose(v -> drafts.isEmpty() ? Future.succeededFuture() : forget(lane, drafts));
+                });
+    }
+
+    private Future<Void> forget(int lane, List<BatchDrafted> judged) {
+        long seq = judged.get(0).batch().seq();
+        return work.write(session -> {
+            new EarlyDrafts(session).removeUpTo(lane, seq);
+            return null;
+        });
+    }
+
+    private Void keep(Session session, BatchDrafted drafted) {
+        if (drafted.batch().seq()
+                > new Lanes(session).state(drafted.batch().lane()).seq()) {
+            new EarlyDrafts(session).add(drafted);
+        }
+        return null;
+    }
+
+    /** The seal or the objection; nothing if the draft is not next, or this organization cannot seal it. */
+    private Optional<Event> answer(Session session, BatchDrafted drafted, LaneState state) {
+        if (drafted.batch().seq() != state.seq() + 1) {
+            return Optional.empty();
+        }
+        Rules rules = self.rulesOf(session, state.version());
+        Optional<OrganizationKeys> own =
+                self.keys(rules.epoch()).filter(keys -> rules.transactions().isSealedBy(self.id()));
+        Draft draft;
+        try {
+            draft = rules.transactions().read(self.consortium(), state.lane(), drafted.transaction());
+        } catch (MalformedException e) {
+            return own.map(keys -> objection(keys, drafted.batch(), whole(BatchCondition.LOCK)));
+        }
+        Optional<Amendment> amendment = draft.batch().amendment();
+        if (amendment.isPresent()
+                && state.lane() > 0
+                && self.epochs().after(state.version()).isEmpty()) {
+            return Optional.empty(); // lane 0 has not decided yet, as far as it is applied here
+        }
+        List<Violation> violations = violations(drafted, draft, rules, state);
+        if (!violations.isEmpty()) {
+            return own.map(keys -> objection(keys, drafted.batch(), violations));
+        }
+        lanes.isRight(draft);
+        amendment.ifPresent(next -> epochs.put(state.lane(), drafted));
+        return own.map(keys -> new BatchSealed(
+                new Seal(draft.position(), self.id(), keys.seal().sign(draft.message()))));
+    }
+
+    private List<Violation> violations(BatchDrafted drafted, Draft draft, Rules rules, LaneState state) {
+        if (!draft.position().equals(drafted.batch())) {
+            return whole(BatchCondition.SEQUENCE);
+        }
+        boolean admitted = draft.batch().amendment().stream()
+                .allMatch(next ->
+                        self.epochs().admits(state, next) && Form.known().containsAll(next.forms()));
+        return admitted ? rules.check().violations(draft.batch(), state) : whole(BatchCondition.AMENDMENT);
+    }
+
+    private static List<Violation> whole(BatchCondition broken) {
+        return List.of(new Violation(Optional.empty(), broken));
+    }
+
+    private Event objection(OrganizationKeys keys, BatchPosition position, List<Violation> violations) {
+        LOG.atWarn()
+                .addKeyValue("lane", position.lane())
+                .addKeyValue("seq", position.seq())
+                .addKeyValue("condition", violations.get(0).condition().wire())
+                .log("objected to a batch that cannot be sealed");
+        byte[] bytes = Objection.signedBytes(position, self.id(), violations);
+        return new BatchObjected(new Objection(position, self.id(), violations, self.sign(keys, bytes)));
+    }
+
+    private Future<Void> send(Event answer) {
+        int lane;
+        if (answer instanceof BatchSealed sealed) {
+            lane = sealed.seal().batch().lane();
+            ledgerTime.sealed(lane);
+        } else {
+            lane = ((BatchObjected) answer).objection().batch().lane();
+        }
+        Future<Void> kept = work.writePatiently(session -> {
+            new Signed(session).ofBatch(answer);
+            return null;
+        });
+        return log.append(Topic.SEALS, lane, self.id().value(), List.of(answer)).compose(said -> kept);
+    }
+}

@@ -1,0 +1,76 @@
+package health.countersign.member.store.reads;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.reads.Reads.Reading;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads that a first version recorded in the read model itself, which may be deleted and made anew. They are taken over
+ * into the record; what is there already is not taken over again, so that this may end anywhere and begin anew.
+ */
+public final class EarlierReads {
+    private static final String TAKEN = "reads taken over";
+
+    private final Session session;
+
+    public EarlierReads(Session session) {
+        this.session = session;
+    }
+
+    /** Whether the read model has some that may not have been taken over. */
+    public boolean isLeft() {
+        return session.hasTable("reads") && count() != taken();
+    }
+
+    /** All of them are recorded. */
+    public void finish() {
+        session.update(
+                "INSERT INTO meta (name, value) VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
+                TAKEN,
+                String.valueOf(count()));
+    }
+
+    /** Cards after this one that were read, in the order of their ids. */
+    public List<CardId> cards(Optional<CardId> after, int limit) {
+        return session.list(
+                "SELECT DISTINCT card FROM reads WHERE card > ? ORDER BY card LIMIT ?",
+                row -> new CardId(row.getString(1)),
+                after.map(CardId::value).orElse(""),
+                limit);
+    }
+
+    /** Records what is missing of a card; on the store's writer. */
+    public void takeOver(CardId card) {
+        List<Reading> earlier = session.list(
+                "SELECT at, organization, subject, what FROM reads WHERE card = ? ORDER BY at",
+                row -> new Reading(
+                        row.getLong(1), new OrganizationId(row.getString(2)), row.getString(3), card, row.getString(4)),
+                card.value());
+        if (!earlier.isEmpty()) {
+            new Reads(session).add(missing(earlier, new Reads(session).of(card)));
+        }
+    }
+
+    /** Somebody may have read the same twice in a millisecond. */
+    private static List<Reading> missing(List<Reading> earlier, List<Reading> recorded) {
+        Map<Reading, Integer> there = new HashMap<>();
+        recorded.forEach(reading -> there.merge(reading, 1, Integer::sum));
+        return earlier.stream()
+                .filter(reading -> there.merge(reading, -1, Integer::sum) < 0)
+                .toList();
+    }
+
+    private long count() {
+        return session.one("SELECT COUNT(*) FROM reads", row -> row.getLong(1)).orElseThrow();
+    }
+
+    private long taken() {
+        return session.one("SELECT value FROM meta WHERE name = ?", row -> Long.parseLong(row.getString(1)), TAKEN)
+                .orElse(0L);
+    }
+}

@@ -1,0 +1,173 @@
+package health.countersign.member.view;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Citation;
+import health.countersign.domain.LeafField;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import health.countersign.member.card.ContentReader;
+import health.countersign.member.card.Heritage;
+import health.countersign.member.card.ReadResult;
+import health.countersign.member.content.ContentLeaves;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.review.resource.FhirReference;
+import health.countersign.member.review.resource.SectionTable;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.entry.Entries;
+import health.countersign.member.store.entry.Entries.Stored;
+import health.countersign.member.store.entry.JoinedCards;
+import health.countersign.member.store.entry.Resources;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.StoredProposal;
+import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.Problems;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Opens leaves of confirmed changes for parties of the card that write claims, and for readers of the section. The
+ * whole content is for readers only.
+ */
+public final class CitationService {
+    private final MemberIdentity self;
+    private final Session session;
+    private final CitedContents contents;
+
+    public CitationService(MemberIdentity self, Session session) {
+        this(self, session, new CitedContents());
+    }
+
+    /** @param contents what is kept from one request to the next */
+    public CitationService(MemberIdentity self, Session session, CitedContents contents) {
+        this.self = self;
+        this.session = session;
+        this.contents = contents;
+    }
+
+    /** The committed version of the entry that a reference means. */
+    public Stored find(CardId card, OrganizationId requester, FhirReference reference) {
+        requireParty(card, requester);
+        reference
+                .type()
+                .filter(SectionTable.r4()::supports)
+                .map(SectionTable.r4()::sectionOf)
+                .ifPresent(section -> requireEntitled(requester, section));
+        return new Entries(session)
+                .current(card, reference.type(), reference.id())
+                .or(() -> named(card, reference))
+                .filter(entry -> isEntitled(requester, entry.section()))
+                .orElseThrow(() -> notConfirmed().exception());
+    }
+
+    /** Whoever does not read care knows it by the name that all servers answer; it may be on a joined card. */
+    private Optional<Stored> named(CardId card, FhirReference reference) {
+        return reference
+                .type()
+                .filter(type -> FhirReference.isSameEverywhere(reference.id()))
+                .flatMap(type -> new Resources(session).find(type, reference.id()))
+                .filter(there -> new JoinedCards(session).of(card).contains(there.card()))
+                .flatMap(there -> new Entries(session).current(there.card(), Optional.of(there.type()), there.id()));
+    }
+
+    /** Opens these fields of the entry that a reference means. */
+    public Citation cite(CardId card, OrganizationId requester, FhirReference reference, Set<LeafField> fields) {
+        Stored entry = find(card, requester, reference);
+        StoredProposal proposal = new Proposals(session).find(entry.change()).orElseThrow();
+        return cite(proposal.header().card(), requester, entry.change(), entry.place(), fields);
+    }
+
+    /**
+     * Opens these fields of an entry of a confirmed change.
+     *
+     * @param entry the entry's name, or its place in the change
+     */
+    public Citation cite(CardId card, OrganizationId requester, ChangeId change, String entry, Set<LeafField> fields) {
+        StoredProposal proposal = proposal(card, requester, change);
+        return cite(proposal, requester, place(change, entry), fields);
+    }
+
+    /** The same of the entry at this place of the change. */
+    public Citation cite(CardId card, OrganizationId requester, ChangeId change, int place, Set<LeafField> fields) {
+        return cite(proposal(card, requester, change), requester, place, fields);
+    }
+
+    private Citation cite(StoredProposal proposal, OrganizationId requester, int place, Set<LeafField> fields) {
+        ChangeId change = proposal.proposal().id();
+        if (!new Changes(session).committed(change)) {
+            throw notConfirmed().exception();
+        }
+        if (!requester.equals(self.id())
+                && !new Heritage(self, session, proposal.header().card()).reaches(proposal.proposal(), requester)) {
+            throw Problems.forbidden("The card was handed to this organization without what was written before.")
+                    .exception();
+        }
+        boolean reader = self.document().reads(requester, proposal.header().section());
+        if (fields.contains(LeafField.CONTENT) && !reader) {
+            throw Problems.forbidden("Only organizations that read the section may get the whole content.")
+                    .exception();
+        }
+        return contents.of(change, () -> open(proposal))
+                .filter(leaves -> place < leaves.entries())
+                .orElseThrow(() -> Problems.notFound().exception())
+                .cite(change, place, fields);
+    }
+
+    private Optional<ContentLeaves> open(StoredProposal proposal) {
+        ReadResult reading = new ContentReader(self, session).read(proposal.header(), proposal.ciphertext());
+        return reading instanceof ReadResult.Opened opened
+                ? Optional.of(ContentLeaves.of(opened.content(), opened.resources()))
+                : Optional.empty();
+    }
+
+    private StoredProposal proposal(CardId card, OrganizationId requester, ChangeId change) {
+        requireParty(card, requester);
+        StoredProposal proposal = new Proposals(session)
+                .find(change)
+                .filter(stored -> stored.header().card().equals(card))
+                .orElseThrow(() -> Problems.notFound().exception());
+        requireEntitled(requester, proposal.header().section());
+        return proposal;
+    }
+
+    /** The name of an entry of a change, or its index, as its place in the change. */
+    private int place(ChangeId change, String entry) {
+        List<Stored> entries = new Entries(session).of(change);
+        return entries.stream()
+                .filter(each -> each.name().equals(entry)
+                        || String.valueOf(each.place()).equals(entry))
+                .map(Stored::place)
+                .findFirst()
+                .orElseThrow(() -> Problems.notFound().exception());
+    }
+
+    /** Checked before anything is looked up, so that nobody learns what is there by asking for it. */
+    private void requireEntitled(OrganizationId requester, Section section) {
+        if (!isEntitled(requester, section)) {
+            throw Problems.forbidden(
+                            "Only organizations that write claims may get citations of section " + section + ".")
+                    .exception();
+        }
+    }
+
+    private boolean isEntitled(OrganizationId requester, Section section) {
+        return self.document().reads(requester, section) || self.document().writes(requester, Section.BILLING);
+    }
+
+    private void requireParty(CardId card, OrganizationId requester) {
+        if (!self.shares(session, card, requester)) {
+            throw Problems.notFound().exception();
+        }
+    }
+
+    private static Problem notConfirmed() {
+        return Problem.of(
+                        409,
+                        "not-confirmed",
+                        "Entry not confirmed",
+                        "Only entries that the ledger has confirmed can be cited. This one has not been confirmed.")
+                .retry();
+    }
+}

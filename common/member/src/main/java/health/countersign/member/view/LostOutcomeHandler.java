@@ -1,0 +1,179 @@
+package health.countersign.member.view;
+
+import health.countersign.domain.ChangeId;
+import health.countersign.ledger.Ledger;
+import health.countersign.ledger.Transaction;
+import health.countersign.member.answer.LostOutcomes;
+import health.countersign.member.answer.TimeHandler;
+import health.countersign.member.identity.ChangeWaiters;
+import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.ledger.Changes;
+import health.countersign.member.store.ledger.Lanes;
+import health.countersign.member.store.proposal.Outbox;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.store.proposal.StoredProposal.Summary;
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.Topic;
+import health.countersign.platform.log.TopicLane;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Ends what {@link LostOutcomes} says has ended, and what a log that was set up anew does not hold. It learns the log's
+ * time and reads the ledger first, so that a store that is built anew never takes such a proposal for an open one; what
+ * came while the ledger was away it ends later.
+ */
+public final class LostOutcomeHandler {
+    private static final long LOOK_MILLIS = 60_000;
+    private static final long PATIENCE_MILLIS = 5_000;
+    private static final long AGAIN_MILLIS = 100;
+    private static final int ATTEMPTS = 100;
+    private static final Optional<Set<ChangeId>> NOT_YET = Optional.empty();
+    private static final Logger LOG = LoggerFactory.getLogger(LostOutcomeHandler.class);
+
+    /** What an organization works with. */
+    public record Tools(
+            Vertx vertx,
+            StoreExecutor work,
+            EventLog log,
+            Ledger ledger,
+            ChangeWaiters arrivals,
+            InstantSource clock) {}
+
+    /**
+     * What the log says of itself. A time that only a broker's clock or only ours has reached is not believed: else a
+     * clock that is ahead ends what is open.
+     *
+     * @param begun when it took the oldest proposal that it holds: it keeps all of them
+     */
+    record LogTimes(Instant now, Map<TopicLane, Instant> begun) {
+        static LogTimes of(Instant log, Instant here, Map<TopicLane, Instant> begun) {
+            return new LogTimes(log.isBefore(here) ? log : here, begun);
+        }
+
+        /** Whatever came earlier is not in the log. */
+        Instant begun(int lane) {
+            Instant first = begun.getOrDefault(new TopicLane(Topic.PROPOSALS, lane), now);
+            return first.isAfter(now) ? Instant.EPOCH : first;
+        }
+    }
+
+    private final MemberIdentity self;
+    private final Tools tools;
+    private final TimeHandler time;
+    private final LostOutcomes lost;
+    private long timer;
+
+    public LostOutcomeHandler(MemberIdentity self, Tools tools, TimeHandler time, LostOutcomes lost) {
+        this.self = self;
+        this.tools = tools;
+        this.time = time;
+        this.lost = lost;
+    }
+
+    /** To be called when the ledger was read and the log was not. Never fails, and does not wait long. */
+    public Future<Void> start() {
+        timer = tools.vertx().setPeriodic(LOOK_MILLIS, tick -> lookAgain());
+        List<Integer> lanes =
+                IntStream.range(0, self.document().lanes()).boxed().toList();
+        return look(lanes).timeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).otherwiseEmpty();
+    }
+
+    public void stop() {
+        tools.vertx().cancelTimer(timer);
+    }
+
+    private void lookAgain() {
+        Instant before = tools.clock().instant().minusMillis(LOOK_MILLIS);
+        tools.work()
+                .read(session -> new Proposals(session)
+                        .undecided(before).stream().map(this::lane).collect(Collectors.toSet()))
+                .compose(this::look);
+    }
+
+    private Future<Void> look(Collection<Integer> lanes) {
+        if (lanes.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        return times(lanes)
+                .compose(times -> Future.join(
+                        lanes.stream().map(lane -> look(lane, times)).toList()))
+                .<Void>mapEmpty()
+                .onFailure(failure -> LOG.atInfo()
+                        .addKeyValue("failure", failure.getClass().getSimpleName())
+                        .log("Kafka or the ledger does not respond; looking for missed outcomes again later"));
+    }
+
+    private Future<LogTimes> times(Collection<Integer> lanes) {
+        Set<TopicLane> proposals =
+                lanes.stream().map(lane -> new TopicLane(Topic.PROPOSALS, lane)).collect(Collectors.toSet());
+        return time.now()
+                .compose(now -> tools.log()
+                        .begun(proposals)
+                        .map(begun -> LogTimes.of(now, tools.clock().instant(), begun)));
+    }
+
+    private Future<Void> look(int lane, LogTimes times) {
+        return tools.ledger()
+                .head(self.consortium().lanes().get(lane))
+                .compose(head -> head.isEmpty() ? Future.succeededFuture() : end(lane, times, head.get(), ATTEMPTS));
+    }
+
+    /** As soon as everything is applied that the ledger held at this time of the log. */
+    private Future<Void> end(int lane, LogTimes times, Transaction head, int attempts) {
+        return tools.work()
+                .write(session -> applied(session, lane, head) ? Optional.of(end(session, lane, times)) : NOT_YET)
+                .compose(ended -> {
+                    ended.orElse(Set.of()).forEach(tools.arrivals()::tellDecided);
+                    return ended.isPresent() || attempts == 0
+                            ? Future.succeededFuture()
+                            : tools.vertx().timer(AGAIN_MILLIS).compose(v -> end(lane, times, head, attempts - 1));
+                });
+    }
+
+    private static boolean applied(Session session, int lane, Transaction head) {
+        return new Changes(session).applied(head.id())
+                || new Lanes(session)
+                        .head(lane)
+                        .filter(last -> last.transaction().equals(head.id()))
+                        .isPresent();
+    }
+
+    private Set<ChangeId> end(Session session, int lane, LogTimes times) {
+        lost.ledgerRead(lane, times.now());
+        Proposals proposals = new Proposals(session);
+        Stream<Summary> unheard = proposals.undecided(lost.gone(times.now())).stream()
+                .filter(proposal -> proposals
+                        .find(proposal.change())
+                        .filter(stored -> lost.isOver(stored.header(), times.now()))
+                        .isPresent());
+        // What this organization proposed itself it says again.
+        Stream<Summary> lostWithLog = proposals.undecided(times.begun(lane)).stream()
+                .filter(proposal -> !new Outbox(session).contains(proposal.change()));
+        Set<ChangeId> ended = Stream.concat(unheard, lostWithLog)
+                .filter(proposal -> lane(proposal) == lane)
+                .map(Summary::change)
+                .collect(Collectors.toSet());
+        ended.forEach(proposals::endedUnheard);
+        return ended;
+    }
+
+    private int lane(Summary proposal) {
+        return self.lane(proposal.card());
+    }
+}

@@ -1,0 +1,134 @@
+package health.countersign.member.view;
+
+import health.countersign.domain.Answer;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.ApprovalGiven;
+import health.countersign.domain.Event.ApprovalRefused;
+import health.countersign.domain.Event.ProposalEndorsed;
+import health.countersign.domain.Event.ProposalExpired;
+import health.countersign.domain.Event.ProposalRejected;
+import health.countersign.member.answer.Undecided;
+import health.countersign.member.identity.ChangeWaiters;
+import health.countersign.member.identity.LedgerEnds;
+import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.proposal.Answers;
+import health.countersign.member.store.proposal.Outbox.OutboxRecord;
+import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.submit.Resubmitter;
+import health.countersign.member.submit.Submitter;
+import health.countersign.platform.log.LanePoll;
+import io.vertx.core.Future;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Keeps what the log says of proposals: others' answers, and what the validator made of them. The ledger has the
+ * last word.
+ */
+public final class OutcomeHandler {
+    private final StoreExecutor work;
+    private final ChangeWaiters arrivals;
+    private final Resubmitter resubmitter;
+    private final Submitter submitter;
+    private final LedgerEnds ledger;
+
+    public OutcomeHandler(
+            StoreExecutor work,
+            ChangeWaiters arrivals,
+            Resubmitter resubmitter,
+            Submitter submitter,
+            LedgerEnds ledger) {
+        this.ledger = ledger;
+        this.work = work;
+        this.arrivals = arrivals;
+        this.resubmitter = resubmitter;
+        this.submitter = submitter;
+    }
+
+    /** What outcomes led to. */
+    private record Led(List<ChangeId> endorsed, List<ChangeId> ended, List<OutboxRecord> again) {}
+
+    /** An answer, and when the log took it. */
+    private record Heard(Answer answer, Instant appended) {}
+
+    /** Keeps the answers of a poll. */
+    public Future<Void> answers(LanePoll poll) {
+        List<Heard> answers = poll.records().stream()
+                .flatMap(recorded -> recorded.events().stream()
+                        .flatMap(event -> answer(event).stream())
+                        .map(answer -> new Heard(answer, recorded.appendTime())))
+                .toList();
+        if (answers.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        return work.writePatiently(session -> {
+                    answers.forEach(heard -> new Answers(session).add(heard.answer(), heard.appended()));
+                    return null;
+                })
+                .mapEmpty();
+    }
+
+    private static Optional<Answer> answer(Event event) {
+        if (event instanceof ApprovalGiven given) {
+            return Optional.of(given.approval());
+        }
+        return event instanceof ApprovalRefused refused ? Optional.of(refused.refusal()) : Optional.empty();
+    }
+
+    /**
+     * Keeps the outcomes of a poll, and proposes again what only came too late with its keys. Callers wait for the end
+     * of a change, but not for its quorum.
+     */
+    public Future<Void> outcomes(LanePoll poll) {
+        List<Event> events = poll.events().filter(OutcomeHandler::isOfProposal).toList();
+        if (events.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        // What the ledger has overtaken is proposed again at once, by what the ledger says.
+        boolean overtaken = events.stream()
+                .anyMatch(event ->
+                        event instanceof ProposalRejected rejected && Undecided.tellsOfLedger(rejected.rejection()));
+        return overtaken ? ledger.reach(poll.lane()).compose(v -> take(events)) : take(events);
+    }
+
+    private Future<Void> take(List<Event> events) {
+        Function<Session, Led> taking = session -> take(session, events);
+        boolean onlyEndorsed = events.stream().allMatch(ProposalEndorsed.class::isInstance);
+        return (onlyEndorsed ? work.writePatiently(taking) : work.write(taking)).compose(led -> {
+            led.endorsed().forEach(arrivals::tell);
+            led.ended().forEach(arrivals::tellDecided);
+            return Future.join(led.again().stream().map(submitter::send).toList())
+                    .mapEmpty();
+        });
+    }
+
+    /** What the validator says of batches, the ledger says, too. */
+    private static boolean isOfProposal(Event event) {
+        return event instanceof ProposalEndorsed
+                || event instanceof ProposalRejected
+                || event instanceof ProposalExpired;
+    }
+
+    private Led take(Session session, List<Event> events) {
+        Led led = new Led(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        events.forEach(event -> take(session, event, led));
+        return led;
+    }
+
+    private void take(Session session, Event event, Led led) {
+        Proposals proposals = new Proposals(session);
+        if (event instanceof ProposalEndorsed endorsed) {
+            proposals.endorsed(endorsed.subject().change());
+            led.endorsed().add(endorsed.subject().change());
+        } else if (event instanceof ProposalRejected || event instanceof ProposalExpired) {
+            ChangeId ended = proposals.ended(event);
+            led.ended().add(ended);
+            led.again().addAll(resubmitter.resubmit(session, ended));
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package health.countersign.member.store.proposal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import health.countersign.domain.Answer;
+import health.countersign.domain.Answer.Refusal;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ConsortiumVersion;
+import health.countersign.domain.ContentReference;
+import health.countersign.domain.Digest;
+import health.countersign.domain.Finding;
+import health.countersign.domain.Header;
+import health.countersign.domain.KeyId;
+import health.countersign.domain.Nonce;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
+import health.countersign.domain.Signature;
+import health.countersign.domain.Touch;
+import health.countersign.domain.TouchKey;
+import health.countersign.member.store.Database;
+import health.countersign.member.store.engine.Durability;
+import health.countersign.member.store.engine.Session;
+import health.countersign.member.store.engine.StoreSettings;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AnswersTest {
+    private final Proposal proposal = proposal();
+    private Database database;
+
+    @BeforeEach
+    void open(@TempDir Path directory) throws Exception {
+        database = Database.open(StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS));
+    }
+
+    @AfterEach
+    void close() {
+        database.close();
+    }
+
+    @Test
+    void answersAreKeptWhetherOrNotTheirProposalCameFirst() throws Exception {
+        Refusal early = refusal("clinic", 1);
+        Refusal late = refusal("insurer", 2);
+        write(session -> {
+            new Answers(session).add(early, Instant.EPOCH);
+            new Answers(session).add(refusal("clinic", 3), Instant.EPOCH);
+            return null;
+        });
+
+        write(session -> add(session));
+        write(session -> {
+            new Answers(session).add(late, Instant.EPOCH);
+            new Answers(session).add(refusal("clinic", 4), Instant.EPOCH);
+            return null;
+        });
+
+        assertThat(database.<List<Answer>>read(session -> new Answers(session).of(proposal.id())))
+                .containsExactly(early, late);
+    }
+
+    @Test
+    void nobodyAnswersTwice() throws Exception {
+        Refusal first = refusal("clinic", 1);
+        write(session -> add(session));
+        write(session -> answer(session, first));
+
+        assertThatThrownBy(() -> write(session -> answer(session, refusal("clinic", 2))))
+                .hasCauseInstanceOf(IllegalStateException.class);
+
+        assertThat(database.<Optional<Answer>>read(session -> new Answers(session).own(proposal.id())))
+                .contains(first);
+    }
+
+    private static Proposal proposal() {
+        Digest digest = new Digest("22".repeat(32));
+        Header header = new Header(
+                new ConsortiumVersion("laptop", 1),
+                CardId.random(),
+                Section.MEDICAL,
+                new OrganizationId("hospital-a"),
+                Parties.ALL,
+                List.of(new Touch(new TouchKey("00".repeat(16)), Optional.empty())),
+                List.of(),
+                digest,
+                new ContentReference(digest, new KeyId("33".repeat(32))),
+                "role:medical",
+                Instant.EPOCH,
+                new Nonce("44".repeat(16)));
+        return new Proposal(header, signature(0));
+    }
+
+    private Refusal refusal(String organization, int signature) {
+        return new Refusal(
+                proposal.id(),
+                new OrganizationId(organization),
+                List.of(Finding.of("unknown-requirement")),
+                signature(signature));
+    }
+
+    private static Signature signature(int n) {
+        byte[] bytes = new byte[64];
+        bytes[0] = (byte) n;
+        return Signature.of(bytes);
+    }
+
+    private Void add(Session session) {
+        new Proposals(session)
+                .add(
+                        proposal,
+                        ProposalState.PENDING,
+                        ContentState.CLOSED,
+                        Optional.of(Instant.EPOCH),
+                        Optional.empty());
+        return null;
+    }
+
+    private static Void answer(Session session, Answer answer) {
+        new Answers(session).addOwn(answer);
+        return null;
+    }
+
+    private <T> T write(Function<Session, T> work) throws Exception {
+        return database.write(work).get();
+    }
+}

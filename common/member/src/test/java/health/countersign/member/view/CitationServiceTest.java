@@ -1,0 +1,89 @@
+package health.countersign.member.view;
+
+import static health.countersign.member.Village.change;
+import static health.countersign.member.Village.observation;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Citation;
+import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.LeafField;
+import health.countersign.domain.OrganizationId;
+import health.countersign.member.Village;
+import health.countersign.member.Village.House;
+import health.countersign.member.review.resource.FhirReference;
+import health.countersign.platform.http.ProblemException;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whom a hospital shows leaves of a medical change. */
+class CitationServiceTest {
+    private static final Set<LeafField> CODE = Set.of(LeafField.CODE);
+
+    @TempDir
+    Path directory;
+
+    private Village village;
+    private House hospital;
+    private CardId card;
+    private ChangeId change;
+
+    @BeforeEach
+    void confirm() throws Exception {
+        village = new Village(directory);
+        hospital = village.house("hospital-a");
+        card = village.openCard();
+        ProposalSubmitted submitted = hospital.sign(change(card, observation("o1", "final")));
+        village.deliver(submitted);
+        village.commit(submitted);
+        change = submitted.proposal().id();
+    }
+
+    @AfterEach
+    void close() {
+        village.close();
+    }
+
+    @Test
+    void whoWritesClaimsAndWhoReadsTheSectionAreShownLeaves() {
+        assertThat(cite("billing-office", "Observation/o1").opened()).hasSize(1);
+        assertThat(cite("clinic", "0").opened()).hasSize(1);
+        assertThat(find("billing-office", "Observation/o1")).isEqualTo(change);
+        assertThat(find("clinic", "urn:uuid:o1")).isEqualTo(change);
+    }
+
+    @Test
+    void othersAreShownNothingAndNotEvenWhetherThereIsSomething() {
+        assertThat(problem(() -> cite("insurer", "Observation/o1"))).isEqualTo("forbidden");
+        assertThat(problem(() -> cite("insurer", "Observation/o2"))).isEqualTo("forbidden");
+        assertThat(problem(() -> find("insurer", "Observation/o1"))).isEqualTo("forbidden");
+        assertThat(problem(() -> find("insurer", "Observation/o2"))).isEqualTo("forbidden");
+        assertThat(problem(() -> find("insurer", "urn:uuid:o1"))).isEqualTo("not-confirmed");
+        assertThat(problem(() -> find("insurer", "urn:uuid:o2"))).isEqualTo("not-confirmed");
+    }
+
+    private Citation cite(String requester, String entry) {
+        return ask(office -> office.cite(card, new OrganizationId(requester), change, entry, CODE));
+    }
+
+    private ChangeId find(String requester, String reference) {
+        return ask(office -> office.find(card, new OrganizationId(requester), FhirReference.of(reference)))
+                .change();
+    }
+
+    private <T> T ask(Function<CitationService, T> question) {
+        return hospital.write(session -> question.apply(new CitationService(hospital.self(), session)));
+    }
+
+    private static String problem(Runnable question) {
+        Throwable failure = catchThrowable(question::run);
+        return ((ProblemException) failure.getCause()).problem().code();
+    }
+}

@@ -1,0 +1,43 @@
+package health.countersign.app.command.card;
+
+import health.countersign.app.chart.CardText;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code countersign card}: a card as an organization sees it. */
+@Command(
+        name = "card",
+        description = {
+            "Shows a patient's record as an organization may read it.",
+            "It has allergies, medicines, problems, results and claims, who recorded them, and what waits for other "
+                    + "organizations or was refused."
+        },
+        footer = {
+            "  countersign card --patient 'Miller 1980-02-03'  as hospital-a",
+            "  countersign card 6f1c2f0e-… --as insurer --json"
+        },
+        exitCodeList = {
+            "0:The record was shown.",
+            "1:This organization has no such card, or nobody or several people were found.",
+            "2:Invalid usage.",
+            "3:Cannot reach the service."
+        })
+public final class CardCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private RecordOptions record;
+
+    @Option(names = "--all", description = "List also what is over or old, and not only count it.")
+    private boolean all;
+
+    @Override
+    public Integer call() {
+        return record.show(spec, "/v1/cards/%s", (chart, sheet) -> new CardText(chart, sheet, all).write());
+    }
+}

@@ -1,0 +1,179 @@
+package health.countersign.app.command.card;
+
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.OwnService;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.client.Response;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import health.countersign.gateway.http.AddressFile;
+import health.countersign.gateway.x12.syntax.X12Text;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Sends X12 837 files to a gateway, and says what became of each claim.
+ *
+ * @param answers the folder for the 999, the 277CA and the 835
+ */
+record ClaimsSubmission(Console console, CallerOptions caller, Duration patience, Optional<Path> answers) {
+    private static final int FIRST_BYTES = 512;
+    private static final long MOST_BYTES = 10_000_000;
+    private static final Set<String> OPEN = Set.of("queued", "waiting");
+
+    private record Gateway(URI address, Supplier<String> token) {}
+
+    /** By what it begins with, or by its name. */
+    static boolean isX12(Path file) {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (InputStream bytes = Files.newInputStream(file)) {
+            return file.toString().matches("(?i).*\\.(837[pi]?|x12|edi)")
+                    || X12Text.begins(bytes.readNBytes(FIRST_BYTES));
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns the exit code.
+     *
+     * @param isNamed whether the caller says for which organization it speaks
+     */
+    int send(List<Path> files, boolean isNamed) {
+        Gateway gateway = gateway(isNamed);
+        List<Integer> exits = files.stream().map(file -> send(gateway, file)).toList();
+        if (exits.contains(Exit.NO)) {
+            return Exit.NO;
+        }
+        return exits.contains(Exit.NOT_YET) && !patience.isZero() ? Exit.NOT_YET : Exit.OK;
+    }
+
+    private int send(Gateway gateway, Path file) {
+        Response reply = decided(gateway, read(file));
+        if (reply.status() == 404) {
+            throw CommandFailure.usage(gateway.address + " takes no claims: --url must be the address of a gateway");
+        }
+        console.line(file.toString());
+        if (!reply.isSuccess()) {
+            console.line("  " + reply.problem());
+            return Exit.NO;
+        }
+        JsonObject report = reply.json();
+        report.getJsonArray("problems").forEach(problem -> console.line("  rejected: " + problem));
+        List<JsonObject> claims = claims(report);
+        for (JsonObject claim : claims) {
+            console.line("  claim %s  %s  %s"
+                    .formatted(
+                            claim.getString("number"),
+                            claim.getString("state"),
+                            claim.getString("reason", claim.getString("claim", "")))
+                    .stripTrailing());
+        }
+        answers.ifPresent(folder -> keep(folder, file, report.getJsonObject("answers")));
+        List<String> undelivered = claims.stream()
+                .map(claim -> claim.getString("state"))
+                .filter(state -> !state.equals("delivered"))
+                .toList();
+        if (!report.getJsonArray("problems").isEmpty() || !OPEN.containsAll(undelivered)) {
+            return Exit.NO;
+        }
+        return undelivered.isEmpty() ? Exit.OK : Exit.NOT_YET;
+    }
+
+    /** The same file again has no effect, so it is sent until each claim has been tried or the time is over. */
+    private Response decided(Gateway gateway, Buffer file) {
+        long end = System.nanoTime() + patience.toNanos();
+        Response reply;
+        do {
+            long left = Math.max(
+                    0, Duration.ofNanos(end - System.nanoTime()).plusMillis(999).toSeconds());
+            reply = CallerOptions.reply(
+                    gateway.address,
+                    vertx -> CallerOptions.client(vertx, gateway.address, gateway.token)
+                            .post(
+                                    "/v1/claims?remittance=" + answers.isPresent(),
+                                    file,
+                                    Map.of("prefer", "wait=" + left)));
+        } while (reply.isSuccess()
+                && claims(reply.json()).stream()
+                        .anyMatch(claim -> claim.getString("state").equals("queued"))
+                && System.nanoTime() < end);
+        return reply;
+    }
+
+    private static List<JsonObject> claims(JsonObject report) {
+        return report.getJsonArray("claims").stream()
+                .map(JsonObject.class::cast)
+                .toList();
+    }
+
+    private static Buffer read(Path file) {
+        try {
+            if (Files.size(file) > MOST_BYTES) {
+                throw CommandFailure.usage(file + " has more than 10 MB: split it");
+            }
+            return Buffer.buffer(Files.readAllBytes(file));
+        } catch (IOException unreadable) {
+            throw new CommandFailure(Exit.USAGE, "cannot read the file " + file, unreadable);
+        }
+    }
+
+    private void keep(Path folder, Path file, JsonObject texts) {
+        for (String kind : texts.fieldNames()) {
+            Path answer = folder.resolve(file.getFileName() + "." + kind);
+            try {
+                Files.createDirectories(folder);
+                Files.writeString(answer, texts.getString(kind));
+            } catch (IOException unwritable) {
+                throw new CommandFailure(
+                        Exit.USAGE, "the claims are sent, but " + answer + " cannot be written", unwritable);
+            }
+            console.line("  wrote " + answer);
+        }
+    }
+
+    private Gateway gateway(boolean isNamed) {
+        return new Gateway(
+                caller.url().orElseGet(() -> address(organization(isNamed))),
+                caller.tokenFor(() -> organization(isNamed)));
+    }
+
+    /** Unless the caller names one, the first that writes claims. */
+    private OrganizationId organization(boolean isNamed) {
+        if (isNamed || caller.directory().only().isPresent()) {
+            return caller.organization();
+        }
+        ConsortiumDocument document = new OwnService(caller).founded().document();
+        return document.organizations().stream()
+                .map(organization -> organization.id())
+                .filter(id -> document.writes(id, Section.BILLING))
+                .findFirst()
+                .orElseGet(caller::organization);
+    }
+
+    private URI address(OrganizationId organization) {
+        Path folder = caller.directory().files().organization(organization).resolve("gateway");
+        try {
+            return new AddressFile(folder).read();
+        } catch (IOException | IllegalArgumentException none) {
+            throw CommandFailure.unreachable(
+                    "claims go to a gateway, and none was started in %s: name one with --url".formatted(folder), none);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package health.countersign.app.command.card;
+
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.StatusText;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.domain.ChangeId;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Says in words what a service reports of an erasure. */
+record ErasureReport(JsonObject report) {
+    /** Asks the service, which waits for the decision for at most so many seconds. */
+    static ErasureReport of(CallerOptions caller, ChangeId change, int seconds) {
+        JsonObject report = caller.ask(api -> api.get("/v1/proposals/" + change.hex(), Duration.ofSeconds(seconds)))
+                .json();
+        if (!report.containsKey("erasure")) {
+            throw CommandFailure.usage("the change %s is no erasure".formatted(change.hex()));
+        }
+        return new ErasureReport(report);
+    }
+
+    String change() {
+        return report.getString("change");
+    }
+
+    boolean isDecided() {
+        return report.getBoolean("final");
+    }
+
+    boolean isCommitted() {
+        return "committed".equals(report.getString("state"));
+    }
+
+    /** What it erases. */
+    String subject() {
+        return erasure().getBoolean("wholeCard")
+                ? "the whole card " + report.getString("card")
+                : "the section %s of the card %s".formatted(report.getString("section"), report.getString("card"));
+    }
+
+    /** What it erases, and how far it has come. */
+    List<String> heading() {
+        String sentence = report.getJsonObject("outcome", JsonObject.of()).getString("sentence");
+        String state = isDecided() ? report.getString("state") : "open until " + report.getString("deadline");
+        return List.of(
+                "Erasure " + change(),
+                "  of " + subject(),
+                "  proposed by %s; %s%s"
+                        .formatted(report.getString("author"), state, sentence == null ? "" : ": " + sentence));
+    }
+
+    /** Its author among them. */
+    List<String> holders() {
+        return erasure().getJsonArray("holders").stream().map(String::valueOf).toList();
+    }
+
+    /** What a holder has said to it. */
+    String answer(String holder) {
+        String date = erasure().getJsonObject("keepUntil", JsonObject.of()).getString(holder);
+        if (date != null) {
+            return "refused: must keep it until " + date;
+        }
+        if (by(holder, report.getJsonArray("refusals")).isPresent()) {
+            return "refused";
+        }
+        if (holder.equals(report.getString("author"))) {
+            return "proposed it";
+        }
+        return by(holder, report.getJsonArray("approvals")).isPresent() ? "approved" : "has not answered";
+    }
+
+    /** The signature of a holder's receipt, as the service gives it. */
+    Optional<String> receipt(String holder) {
+        return by(holder, erasure().getJsonArray("receipts")).map(receipt -> receipt.getString("signature", ""));
+    }
+
+    private JsonObject erasure() {
+        return report.getJsonObject("erasure");
+    }
+
+    private static Optional<JsonObject> by(String holder, JsonArray list) {
+        return StatusText.objects(list).stream()
+                .filter(each -> holder.equals(each.getString("organization")))
+                .findFirst();
+    }
+}

@@ -1,0 +1,141 @@
+package health.countersign.app.command.card;
+
+import health.countersign.app.client.Blocking;
+import health.countersign.app.command.option.ArgumentCheck;
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.OwnService;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.ErasureReceipt;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Signature;
+import health.countersign.ledger.Ed25519;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code countersign erasure status}: answers and receipts. */
+@Command(
+        name = "status",
+        description = {
+            "Shows the answers to an erasure, and who has erased.",
+            "The signature of each receipt is verified, starting from your consortium.json."
+        },
+        footer = "  countersign erasure status 81dadf9d… --wait 60",
+        exitCodeList = {
+            "0:It is committed, and every holder has signed a receipt.",
+            "1:It was refused or has expired, or a receipt is false or will not come.",
+            "2:Invalid usage.",
+            "3:Cannot reach the service.",
+            "4:Answers or receipts are still missing."
+        })
+final class ErasureStatusCommand implements Callable<Integer> {
+    private static final int LONGEST_REQUEST_SECONDS = 20;
+    private static final long LOOK_AGAIN_MILLIS = 1_000;
+
+    /** What there is of a holder's receipt. */
+    private enum Receipt {
+        VERIFIED("has erased, receipt verified"),
+        FALSE("ITS RECEIPT DOES NOT VERIFY"),
+        MISSING("no receipt yet"),
+        GONE("has left the consortium without a receipt");
+
+        private final String words;
+
+        Receipt(String words) {
+            this.words = words;
+        }
+    }
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private CallerOptions caller;
+
+    @Parameters(paramLabel = "CHANGE", description = "Id of the erasure.")
+    private String change;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            description = "How long to wait for the decision and all receipts (default: ${DEFAULT-VALUE}).")
+    private int seconds;
+
+    @Override
+    public Integer call() {
+        ChangeId id = ArgumentCheck.change(change);
+        if (seconds < 0) {
+            throw CommandFailure.usage("--wait must not be negative");
+        }
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        while (true) {
+            long left = Math.max(0, TimeUnit.NANOSECONDS.toSeconds(end - System.nanoTime()));
+            ErasureReport report = ErasureReport.of(caller, id, (int) Math.min(left, LONGEST_REQUEST_SECONDS));
+            Map<String, Receipt> receipts = report.isCommitted() ? receipts(id, report) : Map.of();
+            int exit = exit(report, receipts.values());
+            if (exit != Exit.NOT_YET || System.nanoTime() - end >= 0) {
+                show(report, receipts);
+                return exit;
+            }
+            Blocking.run(vertx -> vertx.timer(LOOK_AGAIN_MILLIS));
+        }
+    }
+
+    /** The versions are asked for after the report, so that they have the keys of all its receipts. */
+    private Map<String, Receipt> receipts(ChangeId id, ErasureReport report) {
+        Epoch latest = new OwnService(caller).history().latest();
+        Map<String, Receipt> receipts = new HashMap<>();
+        for (String holder : report.holders()) {
+            OrganizationId organization = new OrganizationId(holder);
+            receipts.put(
+                    holder,
+                    report.receipt(holder)
+                            .map(signature -> verify(id, organization, signature, latest))
+                            .orElse(latest.members().contains(organization) ? Receipt.MISSING : Receipt.GONE));
+        }
+        return receipts;
+    }
+
+    private static Receipt verify(ChangeId id, OrganizationId holder, String signature, Epoch latest) {
+        try {
+            ErasureReceipt receipt = new ErasureReceipt(id, holder, new Signature(signature));
+            return receipt.verifies(latest, Ed25519.preferred()) ? Receipt.VERIFIED : Receipt.FALSE;
+        } catch (IllegalArgumentException noSignature) {
+            return Receipt.FALSE;
+        }
+    }
+
+    private static int exit(ErasureReport report, Collection<Receipt> receipts) {
+        if (!report.isCommitted()) {
+            return report.isDecided() ? Exit.NO : Exit.NOT_YET;
+        }
+        if (receipts.contains(Receipt.FALSE)) {
+            return Exit.NO;
+        }
+        if (receipts.contains(Receipt.MISSING)) {
+            return Exit.NOT_YET;
+        }
+        return receipts.contains(Receipt.GONE) ? Exit.NO : Exit.OK;
+    }
+
+    private void show(ErasureReport report, Map<String, Receipt> receipts) {
+        Console console = Console.of(spec);
+        report.heading().forEach(console::line);
+        for (String holder : report.holders()) {
+            String receipt = receipts.containsKey(holder) ? "; " + receipts.get(holder).words : "";
+            console.line("  %-16s %s%s".formatted(holder, report.answer(holder), receipt));
+        }
+    }
+}

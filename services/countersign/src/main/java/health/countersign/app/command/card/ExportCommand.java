@@ -1,0 +1,182 @@
+package health.countersign.app.command.card;
+
+import health.countersign.app.command.option.ArgumentCheck;
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.LedgerOptions;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.console.Progress;
+import health.countersign.app.proof.AttachmentFetcher;
+import health.countersign.app.proof.ContentFetcher;
+import health.countersign.app.proof.PackExport;
+import health.countersign.app.proof.PackWriter;
+import health.countersign.app.verify.LedgerWalk;
+import health.countersign.client.ProblemException;
+import health.countersign.domain.CardId;
+import health.countersign.domain.Consortium;
+import health.countersign.domain.MalformedException;
+import health.countersign.ledger.BigchainDbLedger;
+import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.LedgerException;
+import health.countersign.ledger.tendermint.TendermintNode;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code countersign export}: a pack, which a machine without network can verify. */
+@Command(
+        name = "export",
+        description = {
+            "Writes a pack that can be verified without network access.",
+            "A pack has all lanes from the ledger's API, the consortium file, and the contents of the "
+                    + "given cards that an organization may read. Verify it with 'verify --pack' or with "
+                    + "infra/verify/Verify.java.",
+            "Contents in a pack are not encrypted. Protect it as you protect medical records."
+        },
+        footer = {
+            "  countersign export --tendermint http://127.0.0.1:26657 --out cards.zip",
+            "  countersign export --card 6f1c2f0e-… --out cards.zip",
+            "  countersign export --out lanes.zip   all signatures, no contents",
+            "  countersign export --card 6f1c2f0e-… --as insurer --out claim.zip"
+        },
+        exitCodeList = {
+            "0:The pack was written.",
+            "1:This organization has no such card, or the ledger has none of the lanes.",
+            "2:Invalid usage, or the file cannot be written.",
+            "3:Cannot reach the service or the ledger."
+        })
+public final class ExportCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private CallerOptions caller;
+
+    @Mixin
+    private LedgerOptions options;
+
+    @Option(names = "--card", paramLabel = "ID", description = "Include the contents of this card. May be repeated.")
+    private List<String> cards = List.of();
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            defaultValue = "countersign-pack.zip",
+            description = "File to write (default: ${DEFAULT-VALUE}).")
+    private Path out;
+
+    @Option(
+            names = "--tendermint",
+            paramLabel = "URL",
+            description = "Address of Tendermint's RPC on a ledger node, usually port 26657. The pack then proves that "
+                    + "the nodes committed each transaction. Required if the consortium file names the ledger's "
+                    + "chain.")
+    private URI tendermint;
+
+    @Override
+    public Integer call() throws Exception {
+        NavigableSet<CardId> wanted = wanted();
+        Consortium consortium = options.consortium(caller.directory(), Ed25519.preferred());
+        byte[] file = options.bytes(caller.directory());
+        URI api = options.ledger(caller.directory());
+        checkChain(consortium);
+        Path folder = out.toAbsolutePath().getParent();
+        if (Files.isDirectory(out) || !Files.isDirectory(folder)) {
+            throw CommandFailure.usage("%s cannot be written: choose a file in an existing directory".formatted(out));
+        }
+        if (Files.isRegularFile(out) && !PackWriter.replaces(out)) {
+            throw CommandFailure.usage("%s exists and is not a pack: choose another file".formatted(out));
+        }
+        Vertx vertx = Vertx.vertx();
+        try (PackWriter pack = new PackWriter(out, consortium.lanes().size())) {
+            PackExport export = new PackExport(pack);
+            contents(vertx, export, wanted);
+            lanes(vertx, export, consortium, api);
+            pack.finish(file);
+        } catch (IOException unwritable) {
+            throw new CommandFailure(Exit.USAGE, "%s cannot be written".formatted(out), unwritable);
+        } finally {
+            vertx.close().await();
+        }
+        Console.of(spec).line("%s: %,d bytes".formatted(out, Files.size(out)));
+        return Exit.OK;
+    }
+
+    private void checkChain(Consortium consortium) {
+        if (tendermint != null && consortium.chain().isEmpty()) {
+            throw CommandFailure.usage("--tendermint cannot be used: the consortium file names no chain");
+        }
+        if (tendermint == null && consortium.chain().isPresent()) {
+            Console.of(spec)
+                    .note("without --tendermint the pack cannot prove that the ledger's nodes committed its"
+                            + " transactions, and its verification will fail");
+        }
+    }
+
+    private NavigableSet<CardId> wanted() {
+        return cards.stream().map(ArgumentCheck::card).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Before the lanes are read: then no content can be of a change that is on the ledger and not in the pack. */
+    private void contents(Vertx vertx, PackExport export, NavigableSet<CardId> wanted) throws IOException {
+        if (wanted.isEmpty()) {
+            return;
+        }
+        Console console = Console.of(spec);
+        URI service = caller.service();
+        ContentFetcher fetcher = new ContentFetcher(CallerOptions.client(vertx, service, caller.token()));
+        try (Progress progress = console.progress("cards read", wanted.size())) {
+            for (CardId card : wanted) {
+                ContentFetcher.Opened opened = CallerOptions.reached(service, () -> fetcher.open(card));
+                export.card(card, opened.contents(), new AttachmentFetcher(service, caller.token())::fetch);
+                console.line("card %s: %,d contents, %,d closed to this organization"
+                        .formatted(card, opened.contents().size(), opened.closed()));
+                progress.step();
+            }
+        } catch (ProblemException refused) {
+            throw new CommandFailure(Exit.NO, refused.getMessage(), refused);
+        } catch (MalformedException other) {
+            throw CommandFailure.unreachable(
+                    "%s did not respond as a Countersign service does: %s".formatted(service, other.getMessage()),
+                    other);
+        }
+    }
+
+    private void lanes(Vertx vertx, PackExport export, Consortium consortium, URI api) throws IOException {
+        BigchainDbLedger ledger = LedgerOptions.open(vertx, api);
+        try {
+            if (tendermint != null) {
+                export.proofs(new TendermintNode(vertx, tendermint));
+            }
+            LedgerWalk.Range range = new LedgerWalk(ledger)
+                    .range(consortium.lanes())
+                    .await()
+                    .orElseThrow(() -> new CommandFailure(
+                            Exit.NO, "the ledger at %s has none of the consortium's lanes".formatted(api)));
+            try (Progress progress = Console.of(spec).progress("blocks read", range.blocks())) {
+                long transactions = export.lanes(consortium.lanes(), ledger, range, progress::at);
+                Console.of(spec)
+                        .line("%,d lanes: %,d transactions"
+                                .formatted(consortium.lanes().size(), transactions));
+            }
+        } catch (LedgerException unreachable) {
+            throw CommandFailure.unreachable(
+                    "the ledger at %s cannot be read: %s".formatted(api, unreachable.getMessage()), unreachable);
+        } finally {
+            ledger.close();
+        }
+    }
+}

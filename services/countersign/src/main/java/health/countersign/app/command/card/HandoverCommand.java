@@ -1,0 +1,147 @@
+package health.countersign.app.command.card;
+
+import health.countersign.app.command.option.ArgumentCheck;
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.OwnService;
+import health.countersign.app.command.option.StatusText;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code countersign handover}: gives a card other parties. */
+@Command(
+        name = "handover",
+        description = {
+            "Gives a card other parties, such as the hospital to which a patient goes.",
+            "Those who are its parties now approve that, as they do a change of the patient's identity."
+        },
+        footer = {
+            "  countersign handover 6f1c2f0e-… --add hospice --history --reason moved",
+            "  countersign handover 6f1c2f0e-… --add insurer-b --remove insurer"
+        },
+        exitCodeList = {
+            "0:The card has the new parties.",
+            "1:The change was refused, or has expired.",
+            "2:Invalid usage.",
+            "3:Cannot reach the service.",
+            "4:No decision within the given time."
+        })
+public final class HandoverCommand implements Callable<Integer> {
+    private static final int LONGEST_REQUEST_SECONDS = 20;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private CallerOptions caller;
+
+    @Parameters(paramLabel = "CARD", description = "Id of the card.")
+    private String card;
+
+    @Option(names = "--add", paramLabel = "ID", split = ",", description = "Members who become parties.")
+    private List<String> added = new ArrayList<>();
+
+    @Option(names = "--remove", paramLabel = "ID", split = ",", description = "Parties who are none afterwards.")
+    private List<String> removed = new ArrayList<>();
+
+    @Option(
+            names = "--history",
+            description =
+                    "Let all parties read what was written before. Default: who the patient is, and what follows.")
+    private boolean history;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for the card's history.")
+    private String reason = "handed over";
+
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            description = "How long to wait for the decision (default: ${DEFAULT-VALUE}).")
+    private int seconds = 60;
+
+    @Override
+    public Integer call() {
+        if (added.isEmpty() && removed.isEmpty() && !history) {
+            throw CommandFailure.usage("name the parties to --add or to --remove");
+        }
+        String path = "/v1/cards/" + caller.card(card);
+        Set<String> parties = parties(path);
+        Buffer body = new JsonObject()
+                .put("parties", new JsonArray(List.copyOf(parties)))
+                .put("history", history)
+                .put("reason", reason)
+                .toBuffer();
+        JsonObject report = outcome(caller.ask(api -> api.post(path + "/parties", body, Optional.empty()))
+                .json()
+                .getString("change"));
+        Console console = Console.of(spec);
+        String state = report.getString("state");
+        if (state.equals("committed")) {
+            console.line("the parties of the card are " + String.join(", ", parties));
+            return Exit.OK;
+        }
+        if (report.getBoolean("final")) {
+            console.line("%s: %s"
+                    .formatted(
+                            state,
+                            report.getJsonObject("outcome", JsonObject.of()).getString("sentence", "")));
+            return Exit.NO;
+        }
+        console.line("not decided yet: /v1/proposals/%s tells more".formatted(report.getString("change")));
+        return Exit.NOT_YET;
+    }
+
+    /** Who has left the consortium is left out. */
+    private Set<String> parties(String path) {
+        Set<String> parties = new TreeSet<>();
+        caller.ask(api -> api.get(path + "/proposals"))
+                .json()
+                .getJsonArray("parties")
+                .forEach(party -> parties.add(party.toString()));
+        List<String> members =
+                StatusText.objects(new OwnService(caller).status().json().getJsonArray("members")).stream()
+                        .map(member -> member.getString("id"))
+                        .toList();
+        ArgumentCheck.requireOneOf("--add", added, members);
+        ArgumentCheck.requireOneOf("--remove", removed, parties);
+        parties.retainAll(members);
+        removed.forEach(parties::remove);
+        parties.addAll(added);
+        return parties;
+    }
+
+    /** The report of the change, or of the one that took its place. */
+    private JsonObject outcome(String first) {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        String change = first;
+        while (true) {
+            String path = "/v1/proposals/" + change;
+            int left = (int) Math.max(0, TimeUnit.NANOSECONDS.toSeconds(end - System.nanoTime()));
+            JsonObject report = caller.ask(
+                            api -> api.get(path, Duration.ofSeconds(Math.min(left, LONGEST_REQUEST_SECONDS))))
+                    .json();
+            if (report.containsKey("replacedBy")) {
+                change = report.getString("replacedBy");
+            } else if (report.getBoolean("final") || left == 0) {
+                return report;
+            }
+        }
+    }
+}

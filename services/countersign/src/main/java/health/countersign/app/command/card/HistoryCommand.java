@@ -1,0 +1,36 @@
+package health.countersign.app.command.card;
+
+import health.countersign.app.chart.HistoryText;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code countersign history}: every change of a card, and who signed it. */
+@Command(
+        name = "history",
+        description = {
+            "Shows every change of a patient's record, the oldest first.",
+            "Each change is shown with what it added or changed, who made it and when, and who countersigned or "
+                    + "refused it."
+        },
+        footer = {"  countersign history --patient Miller", "  countersign history 6f1c2f0e-… --as clinic --json"},
+        exitCodeList = {
+            "0:The history was shown.",
+            "1:This organization has no such card, or nobody or several people were found.",
+            "2:Invalid usage.",
+            "3:Cannot reach the service."
+        })
+public final class HistoryCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private RecordOptions record;
+
+    @Override
+    public Integer call() {
+        return record.show(spec, "/v1/cards/%s/history", (chart, sheet) -> new HistoryText(chart, sheet).write());
+    }
+}

@@ -1,0 +1,78 @@
+package health.countersign.app.command.card;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import health.countersign.app.chart.Chart;
+import health.countersign.app.chart.PatientSearch;
+import health.countersign.app.chart.Sheet;
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.console.PrettyJson;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.function.BiConsumer;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Whose record a command shows, to whom, and how. */
+final class RecordOptions {
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
+
+    @Mixin
+    private CallerOptions caller;
+
+    @Parameters(paramLabel = "CARD", arity = "0..1", description = "Id of the card.")
+    private String card;
+
+    @Option(
+            names = "--patient",
+            paramLabel = "TEXT",
+            description = "Find the card by name, birth date or number, such as 'Miller 1980-02-03'.")
+    private String patient;
+
+    @Option(names = "--json", description = "Print the service's response, with the contents of the entries.")
+    private boolean json;
+
+    /**
+     * Shows a record.
+     *
+     * @param path of the service's response, which has a place for the card
+     * @param text writes the same in words
+     */
+    int show(CommandSpec spec, String path, BiConsumer<Chart, Sheet> text) {
+        if ((card == null) == (patient == null)) {
+            throw CommandFailure.usage("name either a card or a --patient");
+        }
+        Console console = Console.of(spec);
+        String id = card == null ? PatientSearch.card(this::ask, patient) : caller.card(card);
+        if (json) {
+            console.line(PrettyJson.of(body(path.formatted(id))));
+            return Exit.OK;
+        }
+        Sheet sheet = new Sheet(spec.usageMessage().width());
+        text.accept(new Chart(this::ask, id), sheet);
+        sheet.lines().forEach(console::line);
+        return Exit.OK;
+    }
+
+    /** What the service answers, with numbers as they were written. */
+    private JsonNode ask(String path) {
+        try {
+            return JSON.readTree(body(path));
+        } catch (IOException noJson) {
+            throw new UncheckedIOException("the answer of a service is JSON", noJson);
+        }
+    }
+
+    private byte[] body(String path) {
+        return caller.ask(api -> api.get(path)).body().getBytes();
+    }
+}

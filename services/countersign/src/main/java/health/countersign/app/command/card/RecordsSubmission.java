@@ -1,0 +1,81 @@
+package health.countersign.app.command.card;
+
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.OwnService;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.console.Progress;
+import health.countersign.app.records.FhirRecords;
+import health.countersign.app.submit.Submission;
+import health.countersign.app.submit.SubmissionSummary;
+import health.countersign.client.RestClient;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import io.vertx.core.Vertx;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Submits all entries of FHIR files: each through the organization that writes its section. */
+record RecordsSubmission(Console console, CallerOptions caller, boolean onlyCaller, Duration patience) {
+    private static final int AT_ONCE = 16;
+
+    /** @param card the card to which all entries go, if the caller names one */
+    Submission.Result send(FhirRecords records, Optional<String> card, String reason) {
+        Vertx vertx = Vertx.vertx();
+        String query = "?reason="
+                + URLEncoder.encode(reason.isBlank() ? "imported from FHIR records" : reason, StandardCharsets.UTF_8)
+                + card.map(id -> "&card=" + id).orElse("");
+        try (Progress progress = console.progress("entries", records.entries().size())) {
+            Function<Section, OrganizationId> authors = authors();
+            Map<OrganizationId, RestClient> services = Stream.of(Section.values())
+                    .map(authors)
+                    .distinct()
+                    .collect(Collectors.toMap(id -> id, id -> caller.service(vertx, id)));
+            Submission.Settings settings = new Submission.Settings(authors, query, patience, AT_ONCE);
+            return new Submission(vertx, services::get, settings, progress)
+                    .run(records.entries())
+                    .await();
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    /** Says what became of all entries; returns the exit code. */
+    int tell(FhirRecords records, Submission.Result result) {
+        Map<String, String> patients = new LinkedHashMap<>();
+        result.cards()
+                .forEach((patient, card) ->
+                        patients.putIfAbsent(card, patient.id().isEmpty() ? patient.fullUrl() : patient.id()));
+        patients.forEach((card, patient) -> console.line("card %s  patient %s".formatted(card, patient)));
+        SubmissionSummary summary = new SubmissionSummary(records, result);
+        summary.lines().forEach(console::line);
+        if (summary.hasLosses()) {
+            return Exit.NO;
+        }
+        return summary.hasUndecided() ? Exit.NOT_YET : Exit.OK;
+    }
+
+    /** Who writes each section: always the same, so that entries that come again meet their earlier versions. */
+    private Function<Section, OrganizationId> authors() {
+        OrganizationId self = caller.organization();
+        if (onlyCaller || caller.isElsewhere() || caller.directory().only().isPresent()) {
+            return section -> self;
+        }
+        ConsortiumDocument document = new OwnService(caller).asFarAsKnown().document();
+        Set<OrganizationId> here = caller.directory().addresses().services().keySet();
+        return section -> Stream.concat(
+                        Stream.of(self), document.organizations().stream().map(organization -> organization.id()))
+                .filter(organization -> here.contains(organization) && document.writes(organization, section))
+                .findFirst()
+                .orElse(self);
+    }
+}

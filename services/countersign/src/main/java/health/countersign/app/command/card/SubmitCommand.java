@@ -1,0 +1,277 @@
+package health.countersign.app.command.card;
+
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.records.FhirFileReader;
+import health.countersign.app.records.FhirRecords;
+import health.countersign.app.records.ReadFailure;
+import health.countersign.app.records.SourceEntry;
+import health.countersign.app.submit.EntryResult;
+import health.countersign.app.submit.Submission;
+import health.countersign.client.Change;
+import health.countersign.fhir.JsonEdits;
+import health.countersign.member.review.resource.SectionTable;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code countersign submit}: submits one change, or all entries of FHIR files, and waits until they are decided. */
+@Command(
+        name = "submit",
+        description = {
+            "Submits FHIR resources to a card and waits for the outcome.",
+            "A file with one resource, or with several of one section, becomes one change, on the card of the "
+                    + "person whom it is about. A Patient who has no card opens one.",
+            "Bundles, NDJSON files and folders are sent whole, to the cards that the patients have or to "
+                    + "new ones. Each entry is submitted by an organization that writes its section, or, with "
+                    + "--as, by the one that you name. Run the same command again after an interruption, or every "
+                    + "night: nothing is sent twice, and what has changed becomes the next version.",
+            "X12 837 files go to the gateway of the billing office, or to the one at --url. Each claim is listed "
+                    + "with what became of it. The same file again has no second effect."
+        },
+        footer = {
+            "  countersign submit patient.json",
+            "  countersign submit export/",
+            "  countersign submit claims.837 --answers answers/",
+            "  countersign submit --as clinic discharge.json visits.ndjson.gz",
+            "  countersign submit --card 6f1c2f0e-… --as clinic observation.json",
+            "  cat observation.json | countersign submit --card 6f1c2f0e-… -"
+        },
+        exitCodeList = {
+            "0:Committed, or accepted with --no-wait.",
+            "1:Refused, rejected, expired, or not sent. The reasons are printed.",
+            "2:Invalid usage.",
+            "3:Cannot reach a service.",
+            "4:No decision within --wait, or a claim waits for its patient or visit."
+        })
+public final class SubmitCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private CallerOptions caller;
+
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "1..*",
+            description =
+                    "FHIR R4 as JSON, NDJSON or XML, also gzipped: resources, bundles of any type, or folders. Use - "
+                            + "to read standard input. Or X12 837P and 837I files.")
+    private List<Path> files;
+
+    @Option(names = "--card", paramLabel = "CARD", description = "Id of the card. Default: that of each person.")
+    private String card;
+
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "Reason for the change, for those who may read it.",
+            defaultValue = "")
+    private String reason;
+
+    @Option(
+            names = "--base",
+            paramLabel = "ENTRY=CHANGE",
+            description = "For a correction: the entry, such as Observation/7, and the id of the change that it was "
+                    + "last in. May be repeated.")
+    private java.util.Map<String, String> bases = new java.util.TreeMap<>();
+
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            defaultValue = "60",
+            description = "Maximum time to wait for the outcome of each change (default: ${DEFAULT-VALUE}).")
+    private int seconds;
+
+    @Option(names = "--no-wait", description = "Exit as soon as the service has accepted the change.")
+    private boolean noWait;
+
+    @Option(
+            names = "--answers",
+            paramLabel = "DIR",
+            description = "For X12: folder for the 999, the 277CA and, once an insurer has answered, the 835.")
+    private Path answers;
+
+    @Override
+    public Integer call() {
+        Console console = Console.of(spec);
+        if (answers != null || files.stream().anyMatch(ClaimsSubmission::isX12)) {
+            return sendClaims(console);
+        }
+        FhirRecords records = records();
+        if (card != null) {
+            caller.card(card);
+        }
+        boolean one = isOneChange(records);
+        if (!one || (!noWait && bases.isEmpty())) {
+            return sendAll(console, records, one);
+        }
+        records.mistakes().forEach(line -> console.line("not FHIR R4: " + line));
+        Change change = body(records);
+        String key = UUID.randomUUID().toString();
+        String path = card == null ? "/v1/cards" : "/v1/cards/%s/changes".formatted(card);
+        JsonObject accepted = caller.ask(api -> api.post(path, change.json(), Optional.of(key)))
+                .json();
+        console.line("change " + accepted.getString("change"));
+        console.line("card   " + accepted.getString("card"));
+        return noWait ? Exit.OK : tell(console, outcome(accepted.getString("change")));
+    }
+
+    private int sendClaims(Console console) {
+        for (Path file : files) {
+            if (!ClaimsSubmission.isX12(file)) {
+                throw CommandFailure.usage(
+                        file + " is no X12 file that can be read: send claims apart from FHIR files");
+            }
+        }
+        if (card != null || !bases.isEmpty() || !reason.isEmpty()) {
+            throw CommandFailure.usage("--card, --base and --reason are not for X12 files");
+        }
+        Duration patience = Duration.ofSeconds(noWait ? 0 : seconds);
+        return new ClaimsSubmission(console, caller, patience, Optional.ofNullable(answers))
+                .send(files, spec.commandLine().getParseResult().hasMatchedOption("--as"));
+    }
+
+    /** Reads the files. A file that does not exist may be the id of a card in the wrong place. */
+    private FhirRecords records() {
+        for (Path file : files) {
+            if (!file.toString().equals("-") && !Files.isReadable(file)) {
+                throw CommandFailure.usage(
+                        "cannot read the file " + file + ": check its path, or use --card if this is the id of a card");
+            }
+        }
+        FhirRecords records = FhirFileReader.read(files, System.in);
+        if (records.entries().isEmpty()) {
+            String why = records.failures().stream().map(ReadFailure::text).collect(Collectors.joining("; "));
+            throw CommandFailure.usage(
+                    why.isEmpty() ? "there is nothing to send: the files have no FHIR resources" : why);
+        }
+        return records;
+    }
+
+    /** Whether the files make one change: resources of one section, with one Patient at most, as each opens a card. */
+    private boolean isOneChange(FhirRecords records) {
+        long sections = records.entries().stream()
+                .map(SourceEntry::type)
+                .map(type ->
+                        SectionTable.r4().supports(type) ? SectionTable.r4().sectionOf(type) : type)
+                .distinct()
+                .count();
+        long people = records.entries().stream()
+                .filter(entry -> entry.type().equals("Patient"))
+                .count();
+        long sources =
+                records.entries().stream().map(SourceEntry::file).distinct().count();
+        return records.entries().stream().allMatch(SourceEntry::standalone)
+                && sources == records.entries().size()
+                && people <= 1
+                && records.failures().isEmpty()
+                && sections == 1
+                && files.stream().noneMatch(Files::isDirectory);
+    }
+
+    /** The services find the cards that people have already. */
+    private int sendAll(Console console, FhirRecords records, boolean one) {
+        if (noWait || !bases.isEmpty()) {
+            throw CommandFailure.usage(
+                    "--no-wait and --base require a single change: one resource, or several of one section");
+        }
+        boolean onlyCaller = spec.commandLine().getParseResult().hasMatchedOption("--as");
+        RecordsSubmission submission = new RecordsSubmission(console, caller, onlyCaller, Duration.ofSeconds(seconds));
+        Submission.Result result = submission.send(records, Optional.ofNullable(card), reason);
+        List<String> changes =
+                result.results().stream().map(EntryResult::change).distinct().toList();
+        if (!one || changes.size() != 1 || changes.get(0).isEmpty()) {
+            return submission.tell(records, result);
+        }
+        records.mistakes().forEach(line -> console.line("not FHIR R4: " + line));
+        JsonObject proposal =
+                caller.ask(api -> api.get("/v1/proposals/" + changes.get(0))).json();
+        console.line("change " + changes.get(0));
+        console.line("card   " + proposal.getString("card"));
+        return tell(console, proposal);
+    }
+
+    private Change body(FhirRecords records) {
+        Change change = Change.of(reason);
+        records.entries().forEach(entry -> change.entry(Buffer.buffer(withId(entry))));
+        if (!bases.isEmpty()) {
+            JsonObject tree = new JsonObject();
+            bases.forEach(tree::put);
+            change.with("bases", tree);
+        }
+        return change;
+    }
+
+    private static byte[] withId(SourceEntry entry) {
+        JsonEdits edits = new JsonEdits();
+        if (entry.id().isEmpty()) {
+            edits.add("", "id", entry.fullUrl().replace("urn:uuid:", ""));
+        }
+        return edits.apply(entry.body().array());
+    }
+
+    /** Asks until the outcome is final or the time is over. */
+    private JsonObject outcome(String change) {
+        long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+        JsonObject proposal;
+        do {
+            int left = (int) Duration.ofNanos(end - System.nanoTime()).toSeconds();
+            proposal = caller.ask(api -> api.get("/v1/proposals/" + change, Duration.ofSeconds(Math.max(1, left))))
+                    .json();
+        } while (!proposal.getBoolean("final", false) && System.nanoTime() < end);
+        return proposal;
+    }
+
+    private static int tell(Console console, JsonObject proposal) {
+        String state = proposal.getString("state");
+        console.line("state  " + state);
+        proposal.getJsonArray("approvals", new JsonArray()).forEach(each -> {
+            JsonObject approval = (JsonObject) each;
+            console.line(
+                    "  approved by %s (%s)".formatted(approval.getString("organization"), approval.getString("basis")));
+            approval.getJsonArray("remarks", new JsonArray())
+                    .forEach(remark -> console.line(remark(approval.getString("organization"), (JsonObject) remark)));
+        });
+        proposal.getJsonArray("refusals", new JsonArray()).forEach(each -> {
+            JsonObject refusal = (JsonObject) each;
+            console.line("  refused by %s: %s"
+                    .formatted(
+                            refusal.getString("organization"),
+                            refusal.getJsonArray("reasons").stream()
+                                    .map(String::valueOf)
+                                    .collect(Collectors.joining(", "))));
+        });
+        if (state.equals("committed")) {
+            console.line("  receipt " + proposal.getJsonObject("receipt").encode());
+            return Exit.OK;
+        }
+        if (proposal.containsKey("outcome")) {
+            console.line("  " + proposal.getJsonObject("outcome").encode());
+        }
+        return proposal.getBoolean("final") ? Exit.NO : Exit.NOT_YET;
+    }
+
+    /** What an organization found odd but approved. */
+    private static String remark(String organization, JsonObject remark) {
+        String pointer = remark.getString("pointer", "");
+        String code = remark.getString("code") + (pointer.isEmpty() ? "" : " at " + pointer);
+        return "    %s remarks: %s (%s)".formatted(organization, remark.getString("sentence", ""), code);
+    }
+}

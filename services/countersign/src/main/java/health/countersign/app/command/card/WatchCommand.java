@@ -1,0 +1,225 @@
+package health.countersign.app.command.card;
+
+import health.countersign.app.client.Blocking;
+import health.countersign.app.command.option.ArgumentCheck;
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.console.ShellLine;
+import health.countersign.client.ChangeEvent;
+import health.countersign.client.EventStream;
+import health.countersign.client.Problem;
+import health.countersign.client.ProblemException;
+import health.countersign.client.Subscription;
+import health.countersign.domain.Section;
+import health.countersign.notification.event.Step;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.ConnectException;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code countersign watch}: follows the steps of changes. */
+@Command(
+        name = "watch",
+        description = {
+            "Follows changes from their submission to their commit.",
+            "Each step is one line: submitted, each approval and refusal, decided, sealed, committed. "
+                    + "If the connection is lost, the command reconnects and continues where it stopped. At the end it "
+                    + "prints the command that continues from there."
+        },
+        footer = {
+            "  countersign watch",
+            "  countersign watch --as insurer --section billing --step committed",
+            "  countersign watch --from start --count 10"
+        },
+        exitCodeList = {
+            "0:Ended as requested.",
+            "1:The service refused the request.",
+            "2:Invalid usage.",
+            "3:Cannot reach the service."
+        })
+public final class WatchCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private CallerOptions caller;
+
+    @Option(
+            names = "--from",
+            paramLabel = "CURSOR",
+            defaultValue = Subscription.NOW,
+            description = "Where to begin: now, start or a cursor (default: ${DEFAULT-VALUE}).")
+    private String from;
+
+    @Option(names = "--count", paramLabel = "N", description = "Number of lines to print before the command ends.")
+    private long count = Long.MAX_VALUE;
+
+    @Option(names = "--card", paramLabel = "CARD", description = "Show only this card. May be repeated.")
+    private List<String> cards = List.of();
+
+    @Option(names = "--section", paramLabel = "SECTION", description = "Show only this section. May be repeated.")
+    private List<String> sections = List.of();
+
+    @Option(
+            names = "--organization",
+            paramLabel = "ORGANIZATION",
+            description = "Show only changes and answers of this organization. May be repeated.")
+    private List<String> organizations = List.of();
+
+    @Option(
+            names = "--step",
+            paramLabel = "STEP",
+            description = "Show only this step, such as committed. May be repeated.")
+    private List<String> steps = List.of();
+
+    @Option(names = "--json", description = "Print each step as one line of JSON.")
+    private boolean json;
+
+    private final AtomicReference<String> reached = new AtomicReference<>("");
+
+    @Override
+    public Integer call() {
+        Console console = Console.of(spec);
+        JsonObject filter = filter();
+        URI notification = caller.notification();
+        Supplier<String> token = caller.watchingToken();
+        Watching watching = new Watching(console);
+        Runtime.getRuntime().addShutdownHook(new Thread(watching::printContinuation, "continuation"));
+        CallerOptions.reached(
+                notification,
+                () -> Blocking.run(vertx -> EventStream.follow(
+                                vertx,
+                                new Subscription(List.of(notification), filter, from),
+                                () -> Future.succeededFuture(token.get()),
+                                watching)
+                        .recover(failure -> Future.failedFuture(explained(failure)))
+                        .compose(stream -> watching.done.future().onComplete(v -> stream.close()))));
+        return Exit.OK;
+    }
+
+    private static Throwable explained(Throwable failure) {
+        if (!(failure instanceof ProblemException refused)) {
+            return failure;
+        }
+        Problem problem = refused.problem();
+        return problem.retryable()
+                ? new ConnectException(problem.toString())
+                : new CommandFailure(problem.status() == 400 ? Exit.USAGE : Exit.NO, sentence(problem));
+    }
+
+    private static String sentence(Problem problem) {
+        return problem.json().getString("title", problem.code()) + ": " + problem.detail();
+    }
+
+    private JsonObject filter() {
+        ArgumentCheck.requireOneOf(
+                "--step", steps, Stream.of(Step.values()).map(Step::wire).toList());
+        ArgumentCheck.requireOneOf("--section", sections, List.of(Section.values()));
+        cards.forEach(ArgumentCheck::card);
+        if (count < 1) {
+            throw CommandFailure.usage("--count must be at least 1");
+        }
+        if (!caller.isElsewhere()) {
+            organizations.forEach(name -> caller.directory().member("--organization", name));
+        }
+        JsonObject filter = new JsonObject();
+        put(filter, "cards", cards);
+        put(filter, "sections", sections);
+        put(filter, "organizations", organizations);
+        put(filter, "types", steps);
+        return filter;
+    }
+
+    /** The command that continues where this one ends. */
+    private ShellLine continuation() {
+        ShellLine command = caller.in(ShellLine.of("watch"));
+        cards.forEach(card -> command.and("--card", card));
+        sections.forEach(section -> command.and("--section", section));
+        organizations.forEach(organization -> command.and("--organization", organization));
+        steps.forEach(step -> command.and("--step", step));
+        return (json ? command.and("--json") : command).and("--from", reached.get());
+    }
+
+    private static void put(JsonObject filter, String name, List<String> values) {
+        if (!values.isEmpty()) {
+            filter.put(name, new JsonArray(values));
+        }
+    }
+
+    /** Prints steps until there are as many as wanted. */
+    private final class Watching implements EventStream.Listener {
+        private final Console console;
+        private final Promise<Void> done = Promise.promise();
+        private final AtomicLong lines = new AtomicLong();
+
+        Watching(Console console) {
+            this.console = console;
+        }
+
+        @Override
+        public void event(ChangeEvent event) {
+            if (done.future().isComplete()) {
+                return;
+            }
+            reached.set(event.cursor());
+            console.line(
+                    json
+                            ? event.data()
+                                    .copy()
+                                    .put("step", event.step())
+                                    .put("time", event.time())
+                                    .encode()
+                            : text(event));
+            if (lines.incrementAndGet() >= count) {
+                done.tryComplete();
+            }
+        }
+
+        @Override
+        public void gap(JsonObject missing) {
+            console.note("steps are missing here, because the event log no longer has them: " + missing.encode());
+        }
+
+        @Override
+        public void ended(ProblemException refused) {
+            done.tryFail(new CommandFailure(Exit.NO, sentence(refused.problem())));
+        }
+
+        @Override
+        public void interrupted(Throwable why) {
+            console.note("lost the connection (%s); reconnecting".formatted(why.getMessage()));
+        }
+
+        void printContinuation() {
+            if (!reached.get().isEmpty()) {
+                console.note("to continue: " + continuation());
+            }
+        }
+
+        private static String text(ChangeEvent event) {
+            JsonObject data = event.data();
+            String who = data.getString("organization", data.getString("author", ""));
+            String more = data.containsKey("reasons")
+                    ? data.getJsonArray("reasons").encode()
+                    : data.getString("code", data.getString("basis", data.getString("transaction", "")));
+            return "%s  %-9s %-9s %.12s  %-15s %s"
+                    .formatted(event.time(), event.step(), data.getString("section"), event.change(), who, more)
+                    .stripTrailing();
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.command.option.DirectoryOption;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.console.ShellLine;
+import health.countersign.app.consortium.GatewayFolder;
+import health.countersign.domain.OrganizationId;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code countersign consortium add-gateway}. */
+@Command(
+        name = "add-gateway",
+        description = {
+            "Prepares an organization's gateway for HL7 v2 and X12.",
+            "The organization's folder gets gateway.yaml, a key for the journal and a key for tokens. The settings of "
+                    + "its service get the issuer of these tokens. What is there already stays."
+        },
+        footer = {"  countersign consortium add-gateway hospital-a --dir data"},
+        exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot write files."})
+final class AddGatewayCommand extends FoundingStep {
+    @Parameters(paramLabel = "ORGANIZATION", description = "Organization whose folder is in the directory.")
+    private String organization;
+
+    @Option(
+            names = "--service",
+            paramLabel = "URL",
+            description = "Address at which the gateway reaches the organization's service. Default: on this machine.")
+    private URI service;
+
+    @Mixin
+    private DirectoryOption directory;
+
+    @Override
+    int take(Console console) throws IOException {
+        GatewayFolder folder = new GatewayFolder(directory.files(), new OrganizationId(organization));
+        Path changed = folder.add(Optional.ofNullable(service));
+        console.line("restart the service with " + changed + ", then:");
+        console.line("  " + ShellLine.of("run", "gateway", "--settings", folder.settings()));
+        return Exit.OK;
+    }
+}

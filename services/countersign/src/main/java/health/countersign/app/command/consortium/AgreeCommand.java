@@ -1,0 +1,186 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.OwnService;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.console.ShellLine;
+import health.countersign.domain.Amendment;
+import health.countersign.domain.Consortium;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.charter.AmendmentFile;
+import health.countersign.member.charter.AmendmentText;
+import health.countersign.member.charter.History;
+import health.countersign.member.charter.OfflineKeys;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code countersign consortium agree}: shows an amendment, and signs it. */
+@Command(
+        name = "agree",
+        description = {
+            "Shows what an amendment changes, and signs it with your recovery key.",
+            "Your service tells the other members. Once enough have signed, the amendment takes effect by itself, "
+                    + "and no program needs a restart."
+        },
+        footer = {
+            "  countersign consortium agree --dir data",
+            "  countersign consortium agree --dir data --offline /media/stick \\",
+            "      --fingerprint 5f70bf18a086…"
+        },
+        exitCodeList = {
+            "0:Signed.",
+            "1:Not signed: the fingerprint is missing or differs, or a program needs an upgrade.",
+            "2:Invalid usage or file, or the recovery key is not there.",
+            "3:Cannot reach the service, or write files."
+        })
+final class AgreeCommand extends FoundingStep {
+    @Mixin
+    private CallerOptions caller;
+
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..*",
+            description = "Copies of an amendment file. Default: what other members have signed.")
+    private List<Path> copies = List.of();
+
+    @Option(
+            names = "--fingerprint",
+            paramLabel = "HASH",
+            description = "Fingerprint of the amendment to which you agree. Without it, nothing is signed.")
+    private String fingerprint;
+
+    @Mixin
+    private OfflineOption offline;
+
+    @Mixin
+    private UpgradeCheck upgrades;
+
+    @Override
+    int take(Console console) throws IOException {
+        OwnService service = new OwnService(caller);
+        Optional<AmendmentFile> given = given(service.founded());
+        Optional<History> history =
+                given.isPresent() ? historyIfReached(console, service) : Optional.of(service.history());
+        if (history.isPresent() && isInForce(history.get(), given)) {
+            console.line("this amendment is in force already");
+            return Exit.OK;
+        }
+        List<AmendmentFile> open = history.map(known -> open(service, known, given))
+                .orElseGet(() -> given.stream().toList());
+        if (open.isEmpty()) {
+            throw new CommandFailure(Exit.NO, "no amendment waits for signatures");
+        }
+        if (fingerprint == null) {
+            open.forEach(file -> show(console, history.map(known -> service), file));
+            return Exit.NO;
+        }
+        AmendmentFile chosen = open.stream()
+                .filter(file -> file.fingerprint().equalsIgnoreCase(fingerprint))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure(
+                        Exit.NO, "not signed: the amendment has another fingerprint. Read it without --fingerprint"));
+        return sign(console, service, chosen);
+    }
+
+    private Optional<AmendmentFile> given(Consortium founded) {
+        if (copies.isEmpty()) {
+            return Optional.empty();
+        }
+        AmendmentFile file = AmendmentFile.read(copies, Ed25519.preferred());
+        if (!file.history().founded().document().equals(founded.document())) {
+            throw CommandFailure.usage(copies.get(0) + " is an amendment of another consortium");
+        }
+        return Optional.of(file);
+    }
+
+    /** A file says all that is needed to sign it. */
+    private static Optional<History> historyIfReached(Console console, OwnService service) {
+        try {
+            return Optional.of(service.history());
+        } catch (CommandFailure failure) {
+            if (failure.exit() != Exit.UNREACHABLE) {
+                throw failure;
+            }
+            console.note(failure.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private boolean isInForce(History history, Optional<AmendmentFile> given) {
+        return given.map(file -> history.has(file.amendment()))
+                .orElseGet(() -> history.latest().amendments().stream()
+                        .anyMatch(amendment -> amendment.fingerprint().hex().equalsIgnoreCase(fingerprint)));
+    }
+
+    private static List<AmendmentFile> open(OwnService service, History history, Optional<AmendmentFile> given) {
+        List<AmendmentFile> pending = service.pending(history, service.status());
+        if (given.isEmpty()) {
+            return pending;
+        }
+        AmendmentFile file = given.get();
+        if (!file.before().document().equals(history.latest().document())) {
+            throw new CommandFailure(
+                    Exit.NO,
+                    "the amendment follows version %d, but your service is at %d: draft it again, or let that catch up"
+                            .formatted(file.before().version(), history.latest().version()));
+        }
+        return List.of(file.and(pending.stream()
+                .filter(heard -> heard.fingerprint().equals(file.fingerprint()))
+                .flatMap(heard -> heard.amendment().signatures().stream())
+                .toList()));
+    }
+
+    private void show(Console console, Optional<OwnService> service, AmendmentFile file) {
+        AmendmentText text = new AmendmentText(file);
+        text.changes().forEach(console::line);
+        service.ifPresent(reached -> reached.stranded(file.amendment()).forEach(console::line));
+        text.standing(Ed25519.preferred()).forEach(console::line);
+        console.line("Fingerprint of this amendment: " + file.fingerprint());
+        console.line("not signed now: ask who drafted it by phone whether it has this fingerprint. If you agree:");
+        ShellLine again = ShellLine.of("consortium", "agree").and(copies.toArray());
+        console.line("  " + upgrades.in(offline.in(caller.in(again))).and("--fingerprint", file.fingerprint()));
+    }
+
+    private int sign(Console console, OwnService service, AmendmentFile file) throws IOException {
+        if (!file.newForms().isEmpty()) {
+            upgrades.require(console, caller, file.newForms());
+        }
+        OfflineKeys keys = offline.keys(caller.directory().files(), caller.organization());
+        AmendmentFile signed = keys.sign(file);
+        Path kept = caller.directory().files().amendment();
+        signed.write(kept, Ed25519.preferred());
+        if (!keys.hasSigned(signed.amendment(), signed.before().document())) {
+            new AmendmentText(signed).standing(Ed25519.preferred()).forEach(console::line);
+            console.line("signed with your new key only: send %s to a member, who runs 'consortium agree' with it"
+                    .formatted(kept));
+            return Exit.OK;
+        }
+        AmendmentFile all = signed.and(publish(service, signed, kept).signatures());
+        new AmendmentText(all).standing(Ed25519.preferred()).forEach(console::line);
+        console.line(
+                all.ballot(Ed25519.preferred()).counts()
+                        ? "signed; it takes effect now, which 'consortium status' shows"
+                        : "signed; next: those who are missing run 'consortium agree'");
+        return Exit.OK;
+    }
+
+    private static Amendment publish(OwnService service, AmendmentFile signed, Path kept) {
+        try {
+            return service.publish(signed.amendment());
+        } catch (CommandFailure failure) {
+            throw new CommandFailure(
+                    Exit.UNREACHABLE,
+                    "signed, but the others were not told: try again, or send %s to another member. %s"
+                            .formatted(kept, failure.getMessage()),
+                    failure);
+        }
+    }
+}

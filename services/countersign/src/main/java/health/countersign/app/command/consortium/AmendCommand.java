@@ -1,0 +1,166 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.OwnService;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.console.ShellLine;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.Contacts;
+import health.countersign.domain.Amendment;
+import health.countersign.domain.Amendment.Contact;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.OrganizationId;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.charter.AmendmentFile;
+import health.countersign.member.charter.AmendmentText;
+import health.countersign.member.charter.Drafting;
+import health.countersign.member.charter.History;
+import health.countersign.member.charter.Introduction;
+import health.countersign.member.founding.MemberFile;
+import health.countersign.member.keys.KeyDirectory;
+import health.countersign.member.keys.KeyRing;
+import health.countersign.member.keys.OrganizationKeys;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code countersign consortium amend}: drafts an amendment. */
+@Command(
+        name = "amend",
+        description = {
+            "Drafts a change of members, keys or terms, and says what it would do.",
+            "Nothing changes until enough members have signed with 'consortium agree'. Without options it drafts the "
+                    + "first amendment, which changes nothing and shows that everybody has upgraded."
+        },
+        footer = {
+            "  countersign consortium amend --dir data",
+            "  countersign consortium amend --dir data --add hospice.member.json",
+            "  countersign consortium amend --dir data --new-keys --offline /media/stick",
+            "  countersign consortium amend --dir data --policy 'medical=all(role:medical)'",
+            "  countersign consortium amend --dir data --partners ward=lab,desk,insurer"
+        },
+        exitCodeList = {
+            "0:The amendment was drafted.",
+            "1:The service refused, or is not to be believed.",
+            "2:Invalid usage, or this cannot be an amendment.",
+            "3:Cannot reach the service, or write files."
+        })
+final class AmendCommand extends FoundingStep {
+    @Mixin
+    private CallerOptions caller;
+
+    @Option(names = "--add", paramLabel = "FILE", description = "Member file of one who joins. May be repeated.")
+    private List<Path> added = new ArrayList<>();
+
+    @Option(names = "--remove", paramLabel = "ID", description = "Member who leaves or is expelled. May be repeated.")
+    private List<String> removed = new ArrayList<>();
+
+    @Mixin
+    private TermsOptions terms;
+
+    @Option(
+            names = "--chain",
+            paramLabel = "FILE",
+            description = "Tendermint's genesis.json, with the validators that the ledger has from then on.")
+    private Path chain;
+
+    @Mixin
+    private NewKeysOptions newKeys;
+
+    @Mixin
+    private OfflineOption offline;
+
+    @Option(
+            names = "--from",
+            paramLabel = "URL",
+            description = "Service of another member, which tells the amendments so far if yours does not run.")
+    private URI from;
+
+    @Option(names = "--out", paramLabel = "FILE", description = "File to write. Default: amendment.json in --dir.")
+    private Path out;
+
+    @Override
+    int take(Console console) throws IOException {
+        OwnService service = new OwnService(caller);
+        History history = from == null ? service.history() : service.history(service.founded(), from);
+        Path file = out == null ? files().amendment() : out;
+        AmendmentFile.requireFree(file, Ed25519.preferred());
+        Amendment amendment = draft(history);
+        AmendmentFile draft = new AmendmentFile(history, amendment, introduction(history, amendment));
+        draft.write(file, Ed25519.preferred());
+        new AmendmentText(draft).changes().forEach(console::line);
+        if (from == null) {
+            service.stranded(amendment).forEach(console::line);
+        }
+        console.line("Fingerprint of this amendment: " + draft.fingerprint());
+        if (newKeys.asked()) {
+            console.line("the new keys are in %s and %s: give them to every copy of your service, and back them up"
+                    .formatted(files().keys(caller.organization()), offline.directory(files(), caller.organization())));
+        }
+        console.line(
+                added.isEmpty()
+                        ? "next: sign it, which shows it to the other members:"
+                        : "next: send %s to who joins, who runs 'consortium join'. Sign the file that comes back:"
+                                .formatted(file));
+        console.line("  "
+                + offline.in(caller.in(ShellLine.of("consortium", "agree", file)))
+                        .and("--fingerprint", draft.fingerprint()));
+        return Exit.OK;
+    }
+
+    /** Keys are made last, when nothing else can be wrong. */
+    private Amendment draft(History history) throws IOException {
+        Drafting drafting = new Drafting(history.latest());
+        removed.forEach(id -> drafting.remove(new OrganizationId(id)));
+        added.forEach(file -> drafting.add(MemberFile.read(file, Ed25519.preferred())));
+        terms.addTo(drafting);
+        if (chain != null) {
+            drafting.chain(ChainOption.read(chain));
+        }
+        Amendment amendment = drafting.amendment();
+        if (newKeys.asked()) {
+            newKeys.addTo(drafting, history, files(), caller.organization(), offline);
+            return drafting.amendment();
+        }
+        if (changesNothing(history.latest(), amendment)) {
+            throw CommandFailure.usage("this would change nothing, and the first amendment is made: see --help");
+        }
+        return amendment;
+    }
+
+    private static boolean changesNothing(Epoch before, Amendment amendment) {
+        return amendment.forms().equals(before.forms()) && amendment.equals(new Drafting(before).amendment());
+    }
+
+    private Optional<Introduction> introduction(History history, Amendment amendment) throws IOException {
+        if (added.isEmpty()) {
+            return Optional.empty();
+        }
+        OrganizationId self = caller.organization();
+        Contacts contacts = new Contacts(files(), self, history);
+        List<Contact> all = new ArrayList<>();
+        for (OrganizationId member : history.latest().members()) {
+            all.add(contacts.of(member));
+        }
+        KeyRing ring = new KeyDirectory(files().keys(self), Ed25519.preferred()).ring();
+        OrganizationKeys keys = history.latest()
+                .document()
+                .organization(self)
+                .flatMap(member -> ring.of(member.keys()))
+                .orElseThrow(() -> CommandFailure.usage(
+                        "only a member can add another, and %s has not the keys of one".formatted(files().keys(self))));
+        return Optional.of(Introduction.signed(amendment, self, all, keys.approval()));
+    }
+
+    private ConsortiumFiles files() {
+        return caller.directory().files();
+    }
+}

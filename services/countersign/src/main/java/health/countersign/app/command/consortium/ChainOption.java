@@ -1,0 +1,33 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Exit;
+import health.countersign.domain.LedgerChain;
+import health.countersign.ledger.tendermint.TendermintNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** {@code --chain}: who commits the ledger's blocks. */
+final class ChainOption {
+    @Option(
+            names = "--chain",
+            paramLabel = "FILE",
+            description = "Tendermint's genesis.json of the ledger. All members sign the chain and validators in it, "
+                    + "and packs then need a proof of each transaction. Default: none, as on the embedded ledger.")
+    private Path chain;
+
+    Optional<LedgerChain> read() {
+        return Optional.ofNullable(chain).map(ChainOption::read);
+    }
+
+    static LedgerChain read(Path genesis) {
+        try {
+            return TendermintNode.chain(Files.readAllBytes(genesis));
+        } catch (IOException | RuntimeException none) {
+            throw new CommandFailure(Exit.USAGE, genesis + " is not a genesis.json of Tendermint", none);
+        }
+    }
+}

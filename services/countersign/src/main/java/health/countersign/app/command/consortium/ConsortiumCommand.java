@@ -1,0 +1,30 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.command.option.CommandGroup;
+import picocli.CommandLine.Command;
+
+/** {@code countersign consortium}: founds and amends a consortium. */
+@Command(
+        name = "consortium",
+        description = "Creates a consortium, and changes its members, keys and terms.",
+        footer = {
+            "  countersign consortium prepare --help  the first step of each founder",
+            "  countersign consortium amend --help    change members, keys or terms",
+            "  countersign consortium init data       all at once, for trials"
+        },
+        exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot access files, Kafka or the ledger."},
+        subcommands = {
+            PrepareCommand.class,
+            DraftCommand.class,
+            SignCommand.class,
+            FinishCommand.class,
+            OpenCommand.class,
+            AmendCommand.class,
+            AgreeCommand.class,
+            JoinCommand.class,
+            UnlockCommand.class,
+            ConsortiumStatusCommand.class,
+            AddGatewayCommand.class,
+            InitCommand.class
+        })
+public final class ConsortiumCommand extends CommandGroup {}

@@ -1,0 +1,87 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.OwnService;
+import health.countersign.app.command.option.StatusText;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.console.ShellLine;
+import health.countersign.client.Response;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.charter.AmendmentFile;
+import health.countersign.member.charter.AmendmentText;
+import health.countersign.member.charter.History;
+import health.countersign.member.founding.Terms;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code countersign consortium status}. */
+@Command(
+        name = "status",
+        description = {
+            "Shows members, the age of their keys, and amendments that wait.",
+            "It also shows who has signed these, and which version each lane has. All amendments are verified against "
+                    + "your consortium.json."
+        },
+        footer = "  countersign consortium status --dir data",
+        exitCodeList = {
+            "0:Success.",
+            "1:The service refused, or is not to be believed.",
+            "2:Invalid usage.",
+            "3:Cannot reach the service."
+        })
+final class ConsortiumStatusCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private CallerOptions caller;
+
+    @Override
+    public Integer call() {
+        Console console = Console.of(spec);
+        OwnService service = new OwnService(caller);
+        History history = service.history();
+        Response status = service.status();
+        StatusText text = new StatusText(status.json());
+        ConsortiumDocument document = history.latest().document();
+        console.line("Consortium %s, version %d"
+                .formatted(document.version().id(), history.latest().version()));
+        text.lanes().forEach(console::line);
+        console.line("\nMembers");
+        text.members(history).forEach(console::line);
+        console.line("\nSections");
+        new TreeMap<>(document.sections())
+                .forEach((section, terms) -> console.line(Terms.section(document, section, terms)));
+        console.line("");
+        Terms.partners(document).forEach(console::line);
+        console.line("\nBatches are sealed by " + document.sealPolicy().text());
+        List<AmendmentFile> pending = service.pending(history, status);
+        pending.forEach(file -> show(console, file));
+        if (!status.json().getBoolean("amendable")) {
+            console.line("\nNothing can be signed here now: Kafka is away, or its operator must run "
+                    + "'topics create --rights' again");
+        } else if (pending.isEmpty()) {
+            console.line(
+                    history.latest().amendment().isEmpty()
+                            ? "\nThe first amendment is still to be made: "
+                                    + caller.in(ShellLine.of("consortium", "amend"))
+                            : "\nNo amendment waits");
+        }
+        return Exit.OK;
+    }
+
+    private static void show(Console console, AmendmentFile file) {
+        AmendmentText text = new AmendmentText(file);
+        console.line("");
+        text.changes().forEach(console::line);
+        text.standing(Ed25519.preferred()).forEach(console::line);
+        console.line("Fingerprint of this amendment: " + file.fingerprint());
+    }
+}

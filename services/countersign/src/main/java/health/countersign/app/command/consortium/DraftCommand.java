@@ -1,0 +1,70 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.domain.LedgerChain;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.founding.AgreementFile;
+import health.countersign.member.founding.FoundingFile;
+import health.countersign.member.founding.MemberFile;
+import health.countersign.member.founding.Terms;
+import health.countersign.member.keys.Agreement;
+import health.countersign.member.keys.Founder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code countersign consortium draft}. */
+@Command(
+        name = "draft",
+        description = {
+            "Puts the member files of all founders together.",
+            "The result is a founding file for everybody to read and sign. This needs no key."
+        },
+        footer = {
+            "  countersign consortium draft --id valley *.member.json",
+            "  countersign consortium draft --consortium agreement.json *.member.json"
+        },
+        exitCodeList = {"0:Success.", "2:Invalid usage, member file or agreement.", "3:Cannot write files."})
+final class DraftCommand extends FoundingStep {
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "Member file of each founder.")
+    private List<Path> files;
+
+    @Option(names = "--id", paramLabel = "ID", description = "Id of a consortium with the usual terms.")
+    private String id;
+
+    @Option(names = "--consortium", paramLabel = "FILE", description = "File with an agreement of your own instead.")
+    private Path agreement;
+
+    @Mixin
+    private ChainOption chainOption;
+
+    @Option(names = "--out", paramLabel = "FILE", description = "File to write (default: ${DEFAULT-VALUE}).")
+    private Path out = Path.of("founding.json");
+
+    @Override
+    int take(Console console) throws IOException {
+        if ((id == null) == (agreement == null)) {
+            throw CommandFailure.usage("give either --id for the usual terms, or --consortium with your own");
+        }
+        Ed25519 ed25519 = Ed25519.preferred();
+        List<MemberFile> members =
+                files.stream().map(file -> MemberFile.read(file, ed25519)).toList();
+        Optional<LedgerChain> chain = chainOption.read();
+        List<Founder> founders = members.stream().map(MemberFile::founder).toList();
+        Agreement terms = id == null
+                ? AgreementFile.read(agreement)
+                : Agreement.usual(id, founders, chain.map(LedgerChain::chain).orElse("embedded"));
+        FoundingFile draft = FoundingFile.of(terms, members, chain);
+        draft.write(out, ed25519);
+        Terms.of(draft).forEach(console::line);
+        console.line("next: send %s to every founder, who runs 'consortium sign'".formatted(out));
+        return Exit.OK;
+    }
+}

@@ -1,0 +1,58 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.founding.FoundingFile;
+import health.countersign.member.founding.Home;
+import health.countersign.member.founding.MemberFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code countersign consortium finish}. */
+@Command(
+        name = "finish",
+        description = {
+            "Makes a consortium of a founding file that everybody has signed.",
+            "DIR gets consortium.json and genesis.json; for these no key is needed. If it has your keys, it also "
+                    + "gets the settings of your programs, over those that it had."
+        },
+        footer = "  countersign consortium finish data founding.json --kafka k1:9092,k2:9092",
+        exitCodeList = {"0:Success.", "2:Invalid usage, or not everybody has signed.", "3:Cannot write files."})
+final class FinishCommand extends FoundingStep {
+    @Parameters(
+            index = "0",
+            paramLabel = "DIR",
+            description = "Directory that 'consortium prepare' created, or a new one.")
+    private Path directory;
+
+    @Parameters(index = "1..*", paramLabel = "FILE", description = "Copies of the founding file, besides that in DIR.")
+    private List<Path> copies = List.of();
+
+    @Mixin
+    private SettingsOptions settings;
+
+    @Override
+    int take(Console console) throws IOException {
+        ProgramPorts ports = settings.ports();
+        Home home = new Home(directory, Ed25519.preferred());
+        FoundingFile signed = home.finish(copies);
+        Optional<MemberFile> own = home.own();
+        if (own.isPresent()) {
+            ConsortiumFolder folder = ConsortiumFolder.atHome(
+                    new ConsortiumFiles(directory), signed, own.get().organization());
+            settings.write(console, directory, folder, ports.servicesAt(signed.services()));
+        }
+        console.line("founded " + signed.draft().document().version().id());
+        console.line(settings.next(directory));
+        return Exit.OK;
+    }
+}

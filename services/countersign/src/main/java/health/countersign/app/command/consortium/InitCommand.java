@@ -1,0 +1,71 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.member.founding.AgreementFile;
+import health.countersign.member.keys.Agreement;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code countersign consortium init}. */
+@Command(
+        name = "init",
+        description = {
+            "Creates a consortium with all keys in one place, for trials on one machine.",
+            "The directory gets the signed consortium document, the first transactions of the lanes, and "
+                    + "a folder for each organization with its keys and the settings of its programs. "
+                    + "Organizations that keep their keys to themselves begin with 'consortium prepare' instead.",
+            "If the consortium exists, its document and keys stay, and only the settings are written again."
+        },
+        footer = {
+            "  countersign consortium init data",
+            "  countersign consortium init data --kafka k1:9092,k2:9092",
+            "  countersign consortium init data \\",
+            "      --services 'https://records.{organization}.example'"
+        },
+        exitCodeList = {"0:Success.", "2:Invalid usage or invalid agreement.", "3:Cannot write files."})
+final class InitCommand extends FoundingStep {
+    @Parameters(paramLabel = "DIR", description = "Directory to create.")
+    private Path directory;
+
+    @Option(
+            names = "--consortium",
+            paramLabel = "FILE",
+            description = "File with the founders' agreement (JSON with id, founders, sections, seal, partners, "
+                    + "lanes and ledger). Default: two hospitals, a clinic, a billing office and an insurer.")
+    private Path agreement;
+
+    @Option(
+            names = "--services",
+            paramLabel = "URL",
+            description = "Address at which the organizations' services reach each other, with {organization} in place "
+                    + "of an id, such as https://records.{organization}.example. A billing office's service gets "
+                    + "the citations for its claims there. Default: on this machine.")
+    private String services;
+
+    @Mixin
+    private ChainOption chain;
+
+    @Mixin
+    private SettingsOptions settings;
+
+    @Override
+    int take(Console console) throws IOException {
+        Agreement founders = agreement == null ? Agreement.laptop() : AgreementFile.read(agreement);
+        ConsortiumFiles files = new ConsortiumFiles(directory);
+        ProgramPorts here = settings.ports(ConsortiumFolder.size(files, founders));
+        ProgramPorts ports = services == null ? here : here.servicesAt(services);
+        settings.write(console, directory, ConsortiumFolder.make(files, founders, chain.read()), ports);
+        console.line("for trials on one machine: whoever can read %s can sign for every member".formatted(directory));
+        console.line("recovery keys are in %s: take them offline".formatted(files.offline()));
+        console.line(settings.next(directory));
+        return Exit.OK;
+    }
+}

@@ -1,0 +1,59 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.Contacts;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.charter.Drafting;
+import health.countersign.member.charter.History;
+import health.countersign.member.founding.MemberFile;
+import health.countersign.member.keys.KeyDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** The options of {@code consortium amend} that replace the organization's own keys. */
+final class NewKeysOptions {
+    @Option(
+            names = "--new-keys",
+            description =
+                    "Replace all your keys. The new ones are kept beside the old, and hold from the amendment on.")
+    private boolean replace;
+
+    @Option(names = "--lost-keys", description = "The same without your old recovery key. Then all others must sign.")
+    private boolean lost;
+
+    @Option(
+            names = "--address",
+            paramLabel = "URL",
+            description = "With new keys: where the others reach your service. Default: where they do now.")
+    private String address;
+
+    boolean asked() {
+        if (address != null && !replace && !lost) {
+            throw CommandFailure.usage("--address needs --new-keys");
+        }
+        return replace || lost;
+    }
+
+    /** Makes the keys. Those of an earlier call stay, so that its amendment can still be signed; none is used again. */
+    void addTo(Drafting drafting, History history, ConsortiumFiles files, OrganizationId self, OfflineOption offline)
+            throws IOException {
+        drafting.requireFirstMade();
+        drafting.member(self);
+        Path recovery = offline.directory(files, self);
+        if (!lost && offline.keys(files, self).of(history.latest().document()).isEmpty()) {
+            throw CommandFailure.usage("the recovery key of %s is not in %s: name its directory with --offline, or say "
+                            .formatted(self, recovery)
+                    + "--lost-keys if it is lost");
+        }
+        Contacts contacts = new Contacts(files, self, history);
+        String service = address == null
+                ? contacts.address(self)
+                : MemberFile.address(address).toString();
+        Organization.Keys keys = new KeyDirectory(files.keys(self), Ed25519.preferred()).renew(recovery);
+        drafting.replaceKeys(keys, contacts.renewed(service));
+    }
+}

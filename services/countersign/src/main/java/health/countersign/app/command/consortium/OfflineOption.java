@@ -1,0 +1,32 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.console.ShellLine;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.domain.OrganizationId;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.charter.OfflineKeys;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** {@code --offline}: where an organization's recovery keys are, for the time of a command. */
+final class OfflineOption {
+    @Option(
+            names = "--offline",
+            paramLabel = "DIR",
+            description = "Directory with your recovery key. Default: offline/ID in the consortium's directory.")
+    private Path offline;
+
+    Path directory(ConsortiumFiles files, OrganizationId self) {
+        return offline == null ? files.offline().resolve(self.value()) : offline;
+    }
+
+    OfflineKeys keys(ConsortiumFiles files, OrganizationId self) throws IOException {
+        return new OfflineKeys(self, directory(files, self), Ed25519.preferred());
+    }
+
+    /** Adds the same option to another command. */
+    ShellLine in(ShellLine command) {
+        return offline == null ? command : command.and("--offline", offline);
+    }
+}

@@ -1,0 +1,72 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.console.ShellLine;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.LaneOpening;
+import health.countersign.ledger.Transaction;
+import health.countersign.member.keys.ConsortiumFounding;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code countersign consortium open}. */
+@Command(
+        name = "open",
+        description = {
+            "Puts the first transaction of every lane on the ledger.",
+            "The transactions are signed already, so this needs no key. Repeating the command changes nothing."
+        },
+        footer = "  countersign consortium open data --ledger http://127.0.0.1:9984",
+        exitCodeList = {
+            "0:The ledger has the first transactions of all lanes.",
+            "2:Invalid usage.",
+            "3:Cannot reach the ledger in time."
+        })
+final class OpenCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "DIR", description = "Directory of the consortium, or the genesis.json in it.")
+    private Path directory;
+
+    @Mixin
+    private BackboneOptions backbone;
+
+    @Option(
+            names = "--patience",
+            paramLabel = "SECONDS",
+            defaultValue = "60",
+            description = "Maximum time to wait for the ledger (default: ${DEFAULT-VALUE}).")
+    private int patience;
+
+    @Override
+    public Integer call() {
+        List<Transaction> genesis = genesis();
+        LaneOpening.open(backbone.backbone().ledger(), genesis, Duration.ofSeconds(patience));
+        Console.of(spec).line("%d lanes are open".formatted(genesis.size()));
+        return Exit.OK;
+    }
+
+    private List<Transaction> genesis() {
+        Path file = directory.endsWith("genesis.json") ? directory : new ConsortiumFiles(directory).genesis();
+        try {
+            return ConsortiumFounding.readGenesis(file);
+        } catch (IOException missing) {
+            throw CommandFailure.unreachable(
+                    "there is no consortium in %s; finish its founding or, for a trial, create one first: %s"
+                            .formatted(directory, ShellLine.of("consortium", "init", directory)),
+                    missing);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Role;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.founding.Home;
+import health.countersign.member.founding.MemberFile;
+import health.countersign.member.keys.Founder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code countersign consortium prepare}: the first step of each founder. */
+@Command(
+        name = "prepare",
+        description = {
+            "Creates your organization's keys, and a member file for the other founders.",
+            "The member file has only public keys. Run the command again to correct name, roles or address: the "
+                    + "keys stay."
+        },
+        footer = {
+            "  countersign consortium prepare data --id ward --name 'North Ward' \\",
+            "      --role medical --url https://records.ward.example"
+        },
+        exitCodeList = {"0:Success.", "2:Invalid usage, or DIR has other keys.", "3:Cannot write files."})
+final class PrepareCommand extends FoundingStep {
+    @Parameters(paramLabel = "DIR", description = "Directory for your keys, and later your settings and data.")
+    private Path directory;
+
+    @Option(names = "--id", required = true, paramLabel = "ID", description = "Id of your organization, for ever.")
+    private String id;
+
+    @Option(names = "--name", required = true, paramLabel = "NAME", description = "Its name, as people see it.")
+    private String name;
+
+    @Option(
+            names = "--role",
+            required = true,
+            paramLabel = "ROLE",
+            split = ",",
+            description = "What it does: medical, billing or insurance.")
+    private List<String> roles;
+
+    @Option(
+            names = "--url",
+            required = true,
+            paramLabel = "URL",
+            description = "Address at which the others reach its service.")
+    private String url;
+
+    @Option(
+            names = "--offline",
+            paramLabel = "DIR",
+            description = "Directory for the recovery key. Default: offline/ID in DIR.")
+    private Path offline;
+
+    @Override
+    int take(Console console) throws IOException {
+        Founder founder = new Founder(
+                new OrganizationId(id), name, roles.stream().map(Role::new).collect(Collectors.toSet()));
+        ConsortiumFiles files = new ConsortiumFiles(directory);
+        Path recovery = offline == null ? files.offline().resolve(id) : offline;
+        Path file = new Home(directory, Ed25519.preferred())
+                .prepare(
+                        founder,
+                        MemberFile.address(url),
+                        recovery,
+                        () -> ConsortiumFolder.tokenKeys(files, founder.id()));
+        if (Files.exists(recovery)) {
+            console.line("the recovery key is in %s: take it offline".formatted(recovery));
+        }
+        console.line(
+                "next: send %s to the founder who runs 'consortium draft', or to a member who runs 'consortium amend'"
+                        .formatted(file));
+        return Exit.OK;
+    }
+}

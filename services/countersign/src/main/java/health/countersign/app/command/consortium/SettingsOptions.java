@@ -1,0 +1,67 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.console.Console;
+import health.countersign.app.console.ShellLine;
+import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.OrganizationFolder;
+import health.countersign.app.consortium.PostgresBackbone;
+import health.countersign.app.consortium.ProgramKind;
+import health.countersign.app.consortium.ProgramPorts;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** What goes into the settings of the programs in a consortium's directory. */
+final class SettingsOptions {
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "Port of the first service in DIR. Other services use the ports after it. "
+                    + "Notification services use ports 100 higher, and management ports are 1000 higher; with more "
+                    + "than 100 organizations 500 and 2000 (default: "
+                    + ProgramPorts.USUAL + ").")
+    private int port = ProgramPorts.USUAL;
+
+    @Option(
+            names = "--postgres",
+            paramLabel = "URL",
+            description = "Keep the read models on this server, jdbc:postgresql://HOST:PORT, each in its own database. "
+                    + "DIR/postgres.sql creates roles and databases. Default: in files.")
+    private String postgres;
+
+    @Mixin
+    private BackboneOptions backbone;
+
+    ProgramPorts ports() {
+        return ProgramPorts.from(port);
+    }
+
+    /** Those of so many organizations in one directory. */
+    ProgramPorts ports(int organizations) {
+        return ProgramPorts.from(port, organizations);
+    }
+
+    /** Writes the settings, and says how each program is run. */
+    void write(Console console, Path directory, ConsortiumFolder folder, ProgramPorts ports) throws IOException {
+        if (postgres == null) {
+            folder.writeApart(backbone.backbone(), ports);
+        } else {
+            PostgresBackbone views = new PostgresBackbone(backbone.backbone(), postgres);
+            folder.writeApart(views, ports);
+            views.writeScript(folder, directory.resolve("postgres.sql"));
+        }
+        for (OrganizationFolder organization : folder.organizations()) {
+            console.line("%s (%s)".formatted(organization.organization().name(), organization.service()));
+            for (ProgramKind kind : ProgramKind.values()) {
+                console.line("  countersign run %-12s --settings %s"
+                        .formatted(organization.program(kind), organization.settings(kind)));
+            }
+        }
+        console.line("");
+    }
+
+    String next(Path directory) {
+        return "next: start Kafka and the ledger, then: " + backbone.in(ShellLine.of("consortium", "open", directory));
+    }
+}

@@ -1,0 +1,66 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.console.ShellLine;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.founding.FoundingFile;
+import health.countersign.member.founding.Home;
+import health.countersign.member.founding.Terms;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code countersign consortium sign}. */
+@Command(
+        name = "sign",
+        description = {
+            "Shows what a founding file says, and signs it with your keys.",
+            "Each founder signs in two rounds; the second begins when all have signed in the first. Pass "
+                    + "DIR/founding.json on, one after the other or all at once: copies are put together."
+        },
+        footer = "  countersign consortium sign data founding.json --fingerprint 5f70bf18a086…",
+        exitCodeList = {"0:Signed.", "1:Not signed: the fingerprint is missing or differs.", "2:Invalid usage or file."
+        })
+final class SignCommand extends FoundingStep {
+    @Parameters(index = "0", paramLabel = "DIR", description = "Directory that 'consortium prepare' created.")
+    private Path directory;
+
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "FILE", description = "Copies of the founding file.")
+    private List<Path> copies;
+
+    @Option(
+            names = "--fingerprint",
+            paramLabel = "HASH",
+            description = "Fingerprint of the draft to which you agree. Without it, nothing is signed.")
+    private String fingerprint;
+
+    @Override
+    int take(Console console) throws IOException {
+        Home home = new Home(directory, Ed25519.preferred());
+        FoundingFile file = FoundingFile.read(copies, Ed25519.preferred());
+        home.requireNamedIn(file);
+        if (fingerprint != null && !fingerprint.equalsIgnoreCase(file.fingerprint())) {
+            throw new CommandFailure(Exit.NO, "not signed: the file has the fingerprint " + file.fingerprint());
+        }
+        if (fingerprint == null) {
+            Terms.of(file).forEach(console::line);
+            console.line("not signed yet: ask the others by phone whether they have this fingerprint. If you agree:");
+            console.line("  "
+                    + ShellLine.of("consortium", "sign", directory)
+                            .and(copies.toArray())
+                            .and("--fingerprint", file.fingerprint()));
+            return Exit.NO;
+        }
+        console.line(home.sign(file)
+                .waitsFor()
+                .map(who -> "signed; %s: send them %s".formatted(who, home.founding()))
+                .orElse("all have signed: send %s to everybody, who runs 'consortium finish'"
+                        .formatted(home.founding())));
+        return Exit.OK;
+    }
+}

@@ -1,0 +1,92 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.command.option.ArgumentCheck;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.PolicyText;
+import health.countersign.domain.Role;
+import health.countersign.domain.Section;
+import health.countersign.member.charter.Drafting;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** The options of {@code consortium amend} that change who writes, reads, approves and seals, and with whom. */
+final class TermsOptions {
+    @Option(
+            names = "--policy",
+            paramLabel = "SECTION=POLICY",
+            description = "Who must approve the changes of a section. May be repeated.")
+    private Map<String, String> policies = new TreeMap<>();
+
+    @Option(names = "--writers", paramLabel = "SECTION=ROLES", description = "Roles that write it, with commas.")
+    private Map<String, String> writers = new TreeMap<>();
+
+    @Option(names = "--readers", paramLabel = "SECTION=ROLES", description = "Roles that read it, with commas.")
+    private Map<String, String> readers = new TreeMap<>();
+
+    @Option(
+            names = "--seal",
+            paramLabel = "POLICY",
+            description = "Who must seal a batch. Default: as before; a majority of all follows the members, "
+                    + "and becomes one of five when they are more than 32.")
+    private String seal;
+
+    @Option(
+            names = "--partners",
+            paramLabel = "ID=IDS",
+            description = "Members with whom a member opens its cards, with commas. May be repeated.")
+    private Map<String, String> partners = new TreeMap<>();
+
+    @Option(names = "--usual-partners", description = "Choose partners for all who could open no card otherwise.")
+    private boolean usualPartners;
+
+    @Option(names = "--no-partners", description = "Make every member a party of every new card.")
+    private boolean noPartners;
+
+    void addTo(Drafting drafting) {
+        addPartners(drafting);
+        Set<String> named = new TreeSet<>();
+        Stream.of(policies, writers, readers).forEach(option -> named.addAll(option.keySet()));
+        ArgumentCheck.requireOneOf(
+                "SECTION", named, Stream.of(Section.values()).map(Section::wire).toList());
+        for (String section : named) {
+            drafting.terms(
+                    Section.of(section),
+                    Optional.ofNullable(writers.get(section)).map(TermsOptions::roles),
+                    Optional.ofNullable(readers.get(section)).map(TermsOptions::roles),
+                    Optional.ofNullable(policies.get(section)).map(PolicyText::parse));
+        }
+        if (seal != null) {
+            drafting.seal(PolicyText.parse(seal));
+        }
+    }
+
+    private void addPartners(Drafting drafting) {
+        if (noPartners && (usualPartners || !partners.isEmpty())) {
+            throw CommandFailure.usage("--no-partners cannot be used with --partners or --usual-partners");
+        }
+        if (noPartners) {
+            drafting.noPartners();
+        }
+        if (usualPartners) {
+            drafting.usualPartners();
+        }
+        partners.forEach((member, others) -> drafting.partners(
+                new OrganizationId(member),
+                words(others).map(OrganizationId::new).toList()));
+    }
+
+    private static Set<Role> roles(String list) {
+        return words(list).map(Role::new).collect(Collectors.toSet());
+    }
+
+    private static Stream<String> words(String list) {
+        return Stream.of(list.split(",", -1)).map(String::strip).filter(word -> !word.isEmpty());
+    }
+}

@@ -1,0 +1,174 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.client.Blocking;
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.OwnService;
+import health.countersign.app.command.option.StatusText;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.console.ShellLine;
+import health.countersign.client.Response;
+import health.countersign.domain.BatchPosition;
+import health.countersign.domain.Digest;
+import health.countersign.domain.Signature;
+import health.countersign.ledger.Draft;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.charter.AmendmentFile;
+import health.countersign.member.charter.AmendmentText;
+import health.countersign.member.charter.EpochDrafts;
+import health.countersign.member.charter.History;
+import health.countersign.member.charter.OfflineKeys;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code countersign consortium unlock}: seals epochs with the recovery key. */
+@Command(
+        name = "unlock",
+        description = {
+            "Seals an agreed amendment with your recovery key, if too many seal keys are lost.",
+            "Enough members to satisfy the seal policy run this at the same time. It seals lane 0, waits until that "
+                    + "has the amendment, and then seals the other lanes. It seals nothing else."
+        },
+        footer = {
+            "  countersign consortium unlock --dir data --offline /media/stick \\",
+            "      --fingerprint 5f70bf18a086…"
+        },
+        exitCodeList = {
+            "0:All lanes have the amendment.",
+            "1:Nothing was sealed: the fingerprint is missing, or no such amendment is agreed.",
+            "2:Invalid usage, or the recovery key is not there.",
+            "3:Cannot reach the service.",
+            "4:Some lanes still wait for the seals of others."
+        })
+final class UnlockCommand extends FoundingStep {
+    private static final String EPOCHS = "/v1/consortium/epochs";
+    private static final long LOOK_MILLIS = 500;
+
+    @Mixin
+    private CallerOptions caller;
+
+    @Option(
+            names = "--fingerprint",
+            paramLabel = "HASH",
+            description = "Fingerprint of the amendment. Without it, nothing is sealed.")
+    private String fingerprint;
+
+    @Mixin
+    private OfflineOption offline;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            description = "How long to wait for the seals of the others (default: ${DEFAULT-VALUE}).")
+    private int seconds = 600;
+
+    private final Set<Digest> sealed = new HashSet<>();
+
+    @Override
+    int take(Console console) throws IOException {
+        OwnService service = new OwnService(caller);
+        History history = service.history();
+        List<AmendmentFile> agreed = agreed(service, history);
+        if (fingerprint == null) {
+            show(console, agreed);
+            return Exit.NO;
+        }
+        AmendmentFile chosen = agreed.stream()
+                .filter(file -> file.fingerprint().equalsIgnoreCase(fingerprint))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure(Exit.NO, "not sealed: no agreed amendment has this fingerprint"));
+        OfflineKeys keys = offline.keys(caller.directory().files(), caller.organization());
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        while (!round(console, service, keys, chosen)) {
+            if (System.nanoTime() - end > 0) {
+                console.line("some lanes still wait for the seals of others: run this again together with them");
+                return Exit.NOT_YET;
+            }
+            Blocking.run(vertx -> vertx.timer(LOOK_MILLIS));
+        }
+        console.line("all lanes are at version " + chosen.amendment().version());
+        return Exit.OK;
+    }
+
+    /** Those that lane 0 has entered, and those that it may enter next. */
+    private List<AmendmentFile> agreed(OwnService service, History history) {
+        return Stream.concat(
+                        history.latest().amendments().stream()
+                                .map(each ->
+                                        new AmendmentFile(history.until(each.version() - 1), each, Optional.empty())),
+                        service.pending(history, service.status()).stream()
+                                .filter(file -> file.ballot(Ed25519.preferred()).counts()))
+                .toList();
+    }
+
+    private void show(Console console, List<AmendmentFile> agreed) {
+        long slowest = lanes().stream()
+                .mapToLong(lane -> lane.getLong("version"))
+                .min()
+                .orElse(1);
+        List<AmendmentFile> waiting = agreed.stream()
+                .filter(file -> file.amendment().version() > slowest)
+                .toList();
+        for (AmendmentFile file : waiting) {
+            new AmendmentText(file).changes().forEach(console::line);
+            console.line("not sealed yet. To seal it:");
+            console.line("  "
+                    + offline.in(caller.in(ShellLine.of("consortium", "unlock")))
+                            .and("--fingerprint", file.fingerprint()));
+        }
+        if (waiting.isEmpty()) {
+            console.line("no agreed amendment waits for seals");
+        }
+    }
+
+    /** Seals what can be sealed now; true if all lanes are through. */
+    private boolean round(Console console, OwnService service, OfflineKeys keys, AmendmentFile file) {
+        List<JsonObject> lanes = lanes();
+        History history = service.history();
+        boolean decided = history.has(file.amendment());
+        if (!decided && history.latest().version() >= file.amendment().version()) {
+            throw new CommandFailure(Exit.NO, "not sealed: lane 0 has entered another amendment");
+        }
+        int count = Math.min(lanes.size(), decided ? file.before().document().lanes() : 1);
+        for (int lane = 0; lane < count; lane++) {
+            int at = lane;
+            Optional.ofNullable(lanes.get(lane).getString("draft"))
+                    .flatMap(text -> EpochDrafts.of(file, at, text, Ed25519.preferred()))
+                    .filter(draft -> !sealed.contains(draft.position().message()))
+                    .ifPresent(draft -> seal(console, draft, keys.seal(file.before(), draft)));
+        }
+        return lanes.stream()
+                .allMatch(lane -> lane.getLong("version") >= file.amendment().version());
+    }
+
+    private void seal(Console console, Draft draft, Signature signature) {
+        BatchPosition position = draft.position();
+        Buffer body = new JsonObject()
+                .put("lane", position.lane())
+                .put("message", position.message().hex())
+                .put("signature", signature.base64())
+                .toBuffer();
+        Response reply = caller.reply(api -> api.post(EPOCHS + "/seals", body, Optional.empty()));
+        if (reply.isSuccess()
+                || !(reply.problem().retryable() || reply.problem().code().equals("draft-outdated"))) {
+            CallerOptions.done(reply);
+            sealed.add(position.message());
+            console.line("sealed lane " + position.lane());
+        }
+    }
+
+    private List<JsonObject> lanes() {
+        return StatusText.objects(caller.ask(api -> api.get(EPOCHS)).json().getJsonArray("lanes"));
+    }
+}

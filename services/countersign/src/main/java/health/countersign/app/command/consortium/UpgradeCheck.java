@@ -1,0 +1,88 @@
+package health.countersign.app.command.consortium;
+
+import health.countersign.app.client.Blocking;
+import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.OwnService;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.app.console.ShellLine;
+import health.countersign.app.consortium.SettingsFile;
+import health.countersign.client.Problem;
+import health.countersign.domain.Form;
+import health.countersign.platform.client.BoundedClient;
+import io.vertx.core.json.JsonArray;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Option;
+
+/** Asks an organization's programs whether they read the forms of an amendment: one that does not would go blind. */
+final class UpgradeCheck {
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final int MOST_BYTES = 64 * 1024;
+
+    @Option(
+            names = "--program",
+            paramLabel = "URL",
+            description = "Management port of a program of yours that no settings file in --dir names. Each is asked "
+                    + "for its version before new forms are switched on. May be repeated.")
+    private List<URI> programs = new ArrayList<>();
+
+    /** Ends the command if a program that answers lacks a form. */
+    void require(Console console, CallerOptions caller, List<String> forms) {
+        requireAll("this program", Form.known(), forms);
+        try {
+            requireAll("the service at " + caller.service(), new OwnService(caller).forms(), forms);
+        } catch (CommandFailure failure) {
+            if (failure.exit() != Exit.UNREACHABLE) {
+                throw failure;
+            }
+            console.note(silent("the service at " + caller.service()));
+        }
+        Map<URI, String> asked = new LinkedHashMap<>();
+        for (SettingsFile settings : SettingsFile.of(caller.directory().files(), caller.organization())) {
+            settings.management()
+                    .ifPresent(at -> asked.put(at, "the program of %s at %s".formatted(settings.file(), at)));
+        }
+        programs.forEach(at -> asked.put(at, "the program at " + at));
+        asked.forEach((at, name) ->
+                formsAt(at).ifPresentOrElse(known -> requireAll(name, known, forms), () -> console.note(silent(name))));
+    }
+
+    private static String silent(String name) {
+        return name + " does not answer: upgrade it before it runs again";
+    }
+
+    private static void requireAll(String name, List<?> known, List<String> forms) {
+        if (!known.containsAll(forms)) {
+            throw new CommandFailure(
+                    Exit.NO, "not signed: %s cannot read all new forms. Upgrade it first".formatted(name));
+        }
+    }
+
+    /** Nothing if no program answers; no forms if one does that has no such route. */
+    private static Optional<List<?>> formsAt(URI management) {
+        if (!Set.of("http", "https").contains(String.valueOf(management.getScheme())) || management.getHost() == null) {
+            throw CommandFailure.usage(
+                    "--program: %s is not an address such as http://10.0.0.7:9400".formatted(management));
+        }
+        return Blocking.run(vertx -> new BoundedClient(vertx, PATIENCE, MOST_BYTES)
+                .get(management.resolve("/version").toString(), Map.of())
+                .map(reply -> Problem.of(reply.status(), reply.body()).json().getValue("forms"))
+                .<Optional<List<?>>>map(forms -> Optional.of(
+                        forms instanceof JsonArray list ? list.stream().toList() : List.of()))
+                .otherwise(Optional.empty()));
+    }
+
+    /** Adds the same options to another command. */
+    ShellLine in(ShellLine command) {
+        programs.forEach(program -> command.and("--program", program));
+        return command;
+    }
+}

@@ -1,0 +1,72 @@
+package health.countersign.app.command.option;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Exit;
+import health.countersign.domain.Consortium;
+import health.countersign.domain.MalformedException;
+import health.countersign.domain.SignatureVerifier;
+import health.countersign.json.MalformedJsonException;
+import health.countersign.ledger.BigchainDbLedger;
+import health.countersign.ledger.BigchainDbSettings;
+import health.countersign.ledger.ConsortiumFile;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** {@code --consortium}, {@code --ledger}: whose lanes on which ledger, if not those of {@code --dir}. */
+public final class LedgerOptions {
+    @Option(names = "--consortium", paramLabel = "FILE", description = "Consortium file. Default: the one in --dir.")
+    private Path consortium;
+
+    @Option(
+            names = "--ledger",
+            paramLabel = "URL",
+            description = "API address of a ledger node. Default: the one in --dir.")
+    private URI ledger;
+
+    public boolean namesConsortium() {
+        return consortium != null;
+    }
+
+    public boolean namesLedger() {
+        return ledger != null;
+    }
+
+    /** The consortium. An invalid file ends the command. */
+    public Consortium consortium(DirectoryOption directory, SignatureVerifier signatures) {
+        Path file = file(directory);
+        try {
+            return ConsortiumFile.of(bytes(directory), signatures);
+        } catch (MalformedException | MalformedJsonException | IllegalArgumentException damaged) {
+            throw new CommandFailure(
+                    Exit.USAGE, "%s is not a valid consortium file: %s".formatted(file, damaged.getMessage()), damaged);
+        }
+    }
+
+    /** The consortium file as it is. */
+    public byte[] bytes(DirectoryOption directory) {
+        Path file = file(directory);
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException missing) {
+            throw new CommandFailure(Exit.USAGE, "cannot read the consortium file " + file, missing);
+        }
+    }
+
+    /** Where the ledger is. */
+    public URI ledger(DirectoryOption directory) {
+        return ledger == null ? directory.addresses().ledger() : ledger;
+    }
+
+    /** The ledger at an address, for reading. */
+    public static BigchainDbLedger open(Vertx vertx, URI api) {
+        return new BigchainDbLedger(vertx, BigchainDbSettings.of(new BigchainDbSettings.Node(api, api)));
+    }
+
+    private Path file(DirectoryOption directory) {
+        return consortium == null ? directory.files().consortium() : consortium;
+    }
+}

@@ -1,0 +1,129 @@
+package health.countersign.app.command.topics;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.Exit;
+import health.countersign.domain.Amendment;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.MalformedException;
+import health.countersign.json.JsonLimits;
+import health.countersign.json.MalformedJsonException;
+import health.countersign.json.StrictJson;
+import health.countersign.ledger.ConsortiumFile;
+import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.Tally;
+import health.countersign.platform.settings.Settings;
+import health.countersign.platform.settings.SettingsException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code countersign topics create}. */
+@Command(
+        name = "create",
+        description = {
+            "Creates missing Kafka topics and checks existing ones.",
+            "Each topic has one partition per lane. Repeating the command changes nothing. The settings "
+                    + "file has 'kafka' and 'consortium', written as in the settings of a service. Rights "
+                    + "follow the amendments that Kafka holds, and those in the file that 'amendments' names."
+        },
+        footer = "  countersign topics create --settings operator.yaml --rights",
+        exitCodeList = {
+            "0:All topics have the right settings.",
+            "1:A topic has wrong settings, or Kafka denied access.",
+            "2:Invalid usage or invalid settings.",
+            "3:Cannot reach Kafka."
+        })
+final class CreateTopicsCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--settings",
+            paramLabel = "FILE",
+            required = true,
+            description = "Settings file of the consortium's operator.")
+    private Path file;
+
+    @Option(
+            names = "--rights",
+            description = "Also grant access to each member's service, validator and notification service, and "
+                    + "revoke all other rights to the consortium's topics and groups.")
+    private boolean rights;
+
+    @Option(
+            names = "--restore",
+            paramLabel = "ORGANIZATION",
+            split = ",",
+            description = "With --rights: also give these organizations back what somebody took away from them.")
+    private Set<String> restored = Set.of();
+
+    @Override
+    public Integer call() {
+        OperatorSettings settings = settings();
+        Console console = Console.of(spec);
+        Epoch founded = founded(settings.consortium());
+        Epoch stated =
+                settings.amendments().map(saved -> amended(founded, saved)).orElse(founded);
+        TopicCreation.create(settings, founded.document()).forEach(console::line);
+        if (rights) {
+            TopicCreation.give(settings, new Membership(stated, Ed25519.preferred()), restored)
+                    .forEach(console::note);
+        }
+        return Exit.OK;
+    }
+
+    /** From the file alone: what a service's environment says is not meant for this. */
+    private OperatorSettings settings() {
+        try {
+            return Settings.read(OperatorSettings.class, Optional.of(file), Map.of());
+        } catch (SettingsException unusable) {
+            throw new CommandFailure(Exit.USAGE, unusable.getMessage(), unusable);
+        }
+    }
+
+    private static Epoch founded(Path consortium) {
+        try {
+            return Epoch.first(ConsortiumFile.read(consortium, Ed25519.preferred()));
+        } catch (IOException unreadable) {
+            throw new CommandFailure(Exit.USAGE, "cannot read " + consortium, unreadable);
+        }
+    }
+
+    private static Epoch amended(Epoch founded, Path saved) {
+        Epoch epoch = founded;
+        for (Amendment amendment : amendments(saved)) {
+            if (!Tally.counts(epoch, amendment, Ed25519.preferred())) {
+                throw new CommandFailure(
+                        Exit.USAGE,
+                        "%s has an amendment that does not count after version %d".formatted(saved, epoch.version()));
+            }
+            epoch = epoch.next(amendment);
+        }
+        return epoch;
+    }
+
+    private static List<Amendment> amendments(Path saved) {
+        String other = saved + " is not the answer to GET /v1/consortium/amendments";
+        try {
+            if (StrictJson.read(Files.readAllBytes(saved), JsonLimits.BODY) instanceof Map<?, ?> answer
+                    && answer.get("amendments") instanceof List<?> all) {
+                return all.stream().map(Amendment::of).toList();
+            }
+        } catch (IOException unreadable) {
+            throw new CommandFailure(Exit.USAGE, "cannot read " + saved, unreadable);
+        } catch (MalformedJsonException | MalformedException malformed) {
+            throw new CommandFailure(Exit.USAGE, other, malformed);
+        }
+        throw new CommandFailure(Exit.USAGE, other);
+    }
+}

@@ -1,0 +1,185 @@
+package health.countersign.app.command.card;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.app.CountersignMain;
+import health.countersign.app.command.PlayedService;
+import health.countersign.app.console.Exit;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.ErasureReceipt;
+import health.countersign.domain.OrganizationId;
+import health.countersign.ledger.ConsortiumFile;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.keys.KeyDirectory;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands about erasures, in the directory of {@code consortium init}. */
+class ErasureCommandTest {
+    private static final String CARD = "6f1c2f0e-0000-4000-8000-000000000001";
+    private static final String CHANGE = "81".repeat(32);
+    private static final String ANSWER = "/v1/erasures/%s/answer".formatted(CHANGE);
+    private static final String PROPOSE = "/v1/cards/%s/erasures".formatted(CARD);
+
+    @TempDir
+    private static Path root;
+
+    private static PlayedService service;
+
+    @BeforeAll
+    static void found() throws IOException {
+        says(Exit.OK, "consortium", "init", root.resolve("data").toString());
+        service = new PlayedService(ConsortiumFile.read(root.resolve("data/consortium.json"), Ed25519.preferred()));
+    }
+
+    @BeforeEach
+    void forget() {
+        service.heard.clear();
+        service.instead.put(ANSWER, "{}");
+    }
+
+    @AfterAll
+    static void close() {
+        service.close();
+    }
+
+    @Test
+    void aSectionOrAWholeCardIsProposed() {
+        service.instead.put(PROPOSE, JsonObject.of("change", CHANGE).encode());
+
+        assertThat(erasure(Exit.OK, "propose " + CARD + " --section medical")).contains("erasure status " + CHANGE);
+        assertThat(service.heard).containsEntry(PROPOSE, "{\"section\":\"medical\"}");
+        erasure(Exit.OK, "propose " + CARD + " --whole-card");
+        assertThat(service.heard).containsEntry(PROPOSE, "{\"wholeCard\":true}");
+    }
+
+    @Test
+    void badArgumentsReachNoService() {
+        assertThat(erasure(Exit.USAGE, "propose " + CARD)).contains("either a --section or");
+        assertThat(erasure(Exit.USAGE, "propose " + CARD + " --section medical --whole-card"))
+                .contains("either");
+        assertThat(erasure(Exit.USAGE, "propose " + CARD + " --section dental")).contains("is not one of");
+        assertThat(erasure(Exit.USAGE, "propose " + CARD + " --section identity"))
+                .contains("only with the --whole");
+        assertThat(erasure(Exit.USAGE, "approve 81")).contains("is not the id of a change");
+        assertThat(erasure(Exit.USAGE, "refuse " + CHANGE + " --keep-until 2036-02-30"))
+                .contains("is no date");
+
+        assertThat(service.heard).isEmpty();
+    }
+
+    @Test
+    void aHolderFindsWhatWaitsAndIsToldWhatItsApprovalDestroys() {
+        service.instead.put(
+                "/v1/erasures",
+                JsonObject.of("erasures", JsonArray.of(report("pending"))).encode());
+        tell(report("pending"));
+
+        assertThat(erasure(Exit.OK, "list"))
+                .contains(CHANGE, "proposed by hospital-a")
+                .containsPattern("clinic +has not answered");
+        assertThat(erasure(Exit.OK, "approve " + CHANGE))
+                .contains("the section medical of the card " + CARD, "destroys every entry", "cannot be undone");
+        assertThat(service.heard).containsEntry(ANSWER, "{\"approve\":true}");
+        erasure(Exit.NOT_YET, "status " + CHANGE);
+    }
+
+    @Test
+    void anotherChangeIsNotAnswered() {
+        tell(JsonObject.of("change", CHANGE));
+
+        assertThat(erasure(Exit.USAGE, "approve " + CHANGE)).contains("is no erasure");
+
+        assertThat(service.heard).doesNotContainKey(ANSWER);
+    }
+
+    @Test
+    void aRefusalHasItsDate() {
+        JsonObject report = report("rejected");
+        report.getJsonObject("erasure").put("keepUntil", JsonObject.of("clinic", "2036-12-31"));
+        tell(report);
+
+        erasure(Exit.OK, "refuse " + CHANGE + " --keep-until 2036-12-31");
+
+        assertThat(service.heard).containsEntry(ANSWER, "{\"keepUntil\":\"2036-12-31\"}");
+        assertThat(erasure(Exit.NO, "status " + CHANGE))
+                .containsPattern("clinic +refused: must keep it until 2036-12-31");
+    }
+
+    @Test
+    void onlyReceiptsWithTheirHoldersSignaturesCount() throws IOException {
+        JsonObject authors = receipt("hospital-a", "hospital-a");
+
+        tell(report("committed", authors));
+        assertThat(erasure(Exit.NOT_YET, "status " + CHANGE + " --wait 1")).containsPattern("clinic .*no receipt yet");
+        tell(report("committed", authors, receipt("clinic", "hospital-a")));
+        assertThat(erasure(Exit.NO, "status " + CHANGE)).containsPattern("clinic .*DOES NOT VERIFY");
+        tell(report("committed", authors, JsonObject.of("organization", "clinic", "signature", "none")));
+        assertThat(erasure(Exit.NO, "status " + CHANGE)).containsPattern("clinic .*DOES NOT VERIFY");
+        tell(report("committed", authors, receipt("clinic", "clinic")));
+        assertThat(erasure(Exit.OK, "status " + CHANGE)).containsPattern("clinic .*receipt verified");
+    }
+
+    private static JsonObject receipt(String holder, String signer) throws IOException {
+        Path keys = root.resolve("data/organizations/%s/keys".formatted(signer));
+        byte[] statement = ErasureReceipt.signedBytes(new ChangeId(CHANGE), new OrganizationId(holder));
+        String signature = new KeyDirectory(keys, Ed25519.preferred())
+                .read()
+                .approval()
+                .sign(statement)
+                .base64();
+        return JsonObject.of("organization", holder, "signature", signature);
+    }
+
+    private static JsonObject report(String state, Object... receipts) {
+        return JsonObject.of("change", CHANGE, "card", CARD, "section", "medical", "author", "hospital-a")
+                .put("state", state)
+                .put("final", !state.equals("pending"))
+                .put("deadline", "2030-01-01T00:00:00Z")
+                .put("approvals", JsonArray.of())
+                .put("refusals", JsonArray.of())
+                .put(
+                        "erasure",
+                        JsonObject.of(
+                                "wholeCard",
+                                false,
+                                "holders",
+                                JsonArray.of("clinic", "hospital-a"),
+                                "receipts",
+                                JsonArray.of(receipts)));
+    }
+
+    private static void tell(JsonObject report) {
+        service.instead.put("/v1/proposals/" + CHANGE, report.encode());
+    }
+
+    private static String erasure(int exit, String command) {
+        String line = "erasure %s --as clinic --url http://127.0.0.1:%d --dir".formatted(command, service.port());
+        return says(
+                exit,
+                Stream.concat(
+                                Stream.of(line.split(" ")),
+                                Stream.of(root.resolve("data").toString()))
+                        .toArray(String[]::new));
+    }
+
+    private static String says(int exit, String... words) {
+        StringWriter said = new StringWriter();
+        int actual = CountersignMain.commandLine()
+                .setOut(new PrintWriter(said))
+                .setErr(new PrintWriter(said))
+                .execute(words);
+        assertThat(actual).as(said.toString()).isEqualTo(exit);
+        return said.toString();
+    }
+}

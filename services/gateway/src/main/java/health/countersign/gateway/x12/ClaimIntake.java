@@ -1,0 +1,121 @@
+package health.countersign.gateway.x12;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.OrganizationId;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.journal.Journal;
+import health.countersign.gateway.journal.Message;
+import health.countersign.gateway.journal.State;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Takes files of claims, and finds what insurers answered: for the API and for the folder. For the event loop. */
+public record ClaimIntake(
+        Vertx vertx, OrganizationId self, X12Settings settings, Journal journal, FhirServer fhir, InstantSource clock) {
+    private static final long LOOK_MILLIS = 100;
+    private static final int IDS_AT_ONCE = 100;
+
+    /** Keeps the claims of a file, and tells where they stand when each has been tried, or the time is over. */
+    Future<Receipt> take(Buffer sent, Duration wait) {
+        Instant until = clock.instant().plus(wait);
+        return vertx.executeBlocking(() -> ClaimFile.read(sent, settings), false)
+                .compose(file -> journal.keep(X12Format.NAME, file.arrivals())
+                        .compose(kept -> Searches.inTurn(kept, message -> tried(message, until)))
+                        .map(messages -> new Receipt(file, messages, settings.timeZone())));
+    }
+
+    private Future<Message> tried(Message message, Instant until) {
+        return journal.find(message.id())
+                .map(Optional::orElseThrow)
+                .compose(now -> now.state() == State.QUEUED && clock.instant().isBefore(until)
+                        ? vertx.timer(LOOK_MILLIS).compose(later -> tried(message, until))
+                        : Future.succeededFuture(now));
+    }
+
+    /** What is paid for the claims of a file. */
+    Future<List<Payment>> paymentsFor(Receipt receipt) {
+        List<String> ids = receipt.claims().stream()
+                .filter(Receipt.Standing::isClaim)
+                .map(standing -> standing.claim().id().toString())
+                .toList();
+        List<String> chunks = IntStream.iterate(0, from -> from < ids.size(), from -> from + IDS_AT_ONCE)
+                .mapToObj(from -> String.join(",", ids.subList(from, Math.min(ids.size(), from + IDS_AT_ONCE))))
+                .toList();
+        return Searches.inTurn(chunks, chunk -> fhir.search("Claim", Map.of("_id", chunk)))
+                .compose(this::paymentsFor);
+    }
+
+    /** What is paid for the claims with this number of their own, or of their file. */
+    Future<List<Payment>> paymentsFor(String number) {
+        return fhir.search("Claim", Map.of("identifier", Searches.escaped(number)))
+                .compose(claims -> paymentsFor(List.of(claims)));
+    }
+
+    private Future<List<Payment>> paymentsFor(List<List<ObjectNode>> claims) {
+        Set<JsonNode> ids = ids(claims);
+        return payments(claims, payment -> ids.contains(payment.claim().path("id")));
+    }
+
+    /** The answers that reached the organization's service since then. */
+    Future<List<Payment>> paymentsSince(Instant since) {
+        return Searches.inTurn(Account.ANSWERS, type -> fhir.search(type, Map.of("_lastUpdated", "ge" + since)))
+                .compose(answers -> {
+                    Set<JsonNode> ids = ids(answers);
+                    return payments(
+                            answers, payment -> ids.contains(payment.answer().path("id")));
+                });
+    }
+
+    String remittance(List<Payment> payments) {
+        return RemittanceForm.write(payments, self.value(), settings.timeZone());
+    }
+
+    private static Set<JsonNode> ids(List<List<ObjectNode>> resources) {
+        return resources.stream()
+                .flatMap(List::stream)
+                .map(each -> each.path("id"))
+                .collect(Collectors.toSet());
+    }
+
+    /** Of the patients whom these resources are about; a person with two Patients counts once. */
+    private Future<List<Payment>> payments(List<List<ObjectNode>> resources, Predicate<Payment> wanted) {
+        List<String> patients = resources.stream()
+                .flatMap(List::stream)
+                .map(resource -> resource.at("/patient/reference").asText())
+                .filter(reference -> reference.matches("Patient/[A-Za-z0-9.-]+"))
+                .distinct()
+                .toList();
+        return Searches.inTurn(patients, this::paymentsOf).map(all -> {
+            Map<String, Payment> byKey = new LinkedHashMap<>();
+            all.stream()
+                    .flatMap(List::stream)
+                    .filter(wanted)
+                    .forEach(payment -> byKey.putIfAbsent(payment.key(), payment));
+            return new ArrayList<>(byKey.values());
+        });
+    }
+
+    private Future<List<Payment>> paymentsOf(String reference) {
+        return Account.of(reference, fhir)
+                .compose(account -> fhir.read(reference)
+                        .map(patient -> patient.map(JsonNode.class::cast).orElse(MissingNode.getInstance()))
+                        .map(patient -> account.claims().stream()
+                                .flatMap(claim -> Payment.of(patient, claim, account).stream())
+                                .toList()));
+    }
+}

@@ -1,0 +1,240 @@
+package health.countersign.notification.cursor;
+
+import health.countersign.domain.OrganizationId;
+import health.countersign.notification.event.Flow;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Writes progress as an opaque text and reads it back: version, 8 bytes for the log, sequence, lanes, marks and
+ * lookbacks as variable-length integers, then 16 bytes of HMAC-SHA256 over them, the consortium and the subscriber. So
+ * a cursor cannot be forged, changed, used by another organization or taken to another consortium. In an event stream
+ * that a ticket opened, its end and 16 bytes for the ticket stand after the progress. Before the HMAC stands the second
+ * in which the log took the latest of what was had. Earlier versions read only the progress, and do not write that
+ * second; version 1 does not name the log.
+ */
+public final class CursorCodec {
+    private static final int VERSION = 2;
+    private static final int WITHOUT_LOG = 1;
+    private static final int LOG_BYTES = 8;
+    private static final int MAC_BYTES = 16;
+    private static final int TICKET_BYTES = 16;
+
+    /** What 256 lanes take when each of their topics has hundreds of millions of records. */
+    private static final int MOST_CHARACTERS = 20 * 1024;
+
+    private static final String HMAC = "HmacSHA256";
+
+    private final SecretKeySpec key;
+    private final byte[] log;
+    private final int lanes;
+
+    /**
+     * @param secret shared by all replicas, at least 32 bytes
+     * @param log what positions belong to: another one if the log is set up anew
+     */
+    public CursorCodec(byte[] secret, String consortium, String log, int lanes) {
+        if (secret.length < 32) {
+            throw new IllegalArgumentException("a cursor key has at least 32 bytes");
+        }
+        this.key = new SecretKeySpec(derive(secret, "countersign/cursor/v1\0" + consortium), HMAC);
+        this.log = Arrays.copyOf(hmac(key, log.getBytes(StandardCharsets.UTF_8)), LOG_BYTES);
+        this.lanes = lanes;
+    }
+
+    /** 32 bytes for one purpose. */
+    public static byte[] derive(byte[] secret, String purpose) {
+        return hmac(new SecretKeySpec(secret, HMAC), purpose.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public String encode(OrganizationId subscriber, Progress progress) {
+        return seal(subscriber, write(progress), progress.latest());
+    }
+
+    /** A cursor that also lets the event source come back that this ticket opened, until then. */
+    public String encode(OrganizationId subscriber, Progress progress, String ticket, Instant until) {
+        ByteArrayOutputStream out = write(progress);
+        write(out, until.getEpochSecond());
+        out.writeBytes(digest(ticket));
+        return seal(subscriber, out, progress.latest());
+    }
+
+    /** Whether who shows this cursor may come back to the stream that this ticket opened. */
+    public boolean leadsBack(OrganizationId subscriber, String cursor, String ticket, Instant now) {
+        try {
+            ByteBuffer in = open(subscriber, cursor);
+            isOfThisLog(in);
+            readProgress(in);
+            if (in.remaining() <= TICKET_BYTES || now.getEpochSecond() >= read(in)) {
+                return false;
+            }
+            byte[] opened = new byte[TICKET_BYTES];
+            in.get(opened);
+            return MessageDigest.isEqual(opened, digest(ticket));
+        } catch (InvalidCursorException notOurs) {
+            return false;
+        }
+    }
+
+    private byte[] digest(String ticket) {
+        return Arrays.copyOf(hmac(key, ticket.getBytes(StandardCharsets.UTF_8)), TICKET_BYTES);
+    }
+
+    private ByteArrayOutputStream write(Progress progress) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(VERSION);
+        out.writeBytes(log);
+        write(out, progress.sequence());
+        write(out, progress.lanes().size());
+        progress.lanes().forEach(marks -> write(out, marks));
+        return out;
+    }
+
+    private String seal(OrganizationId subscriber, ByteArrayOutputStream out, Instant latest) {
+        write(out, latest.plusNanos(999_999_999).getEpochSecond());
+        byte[] body = out.toByteArray();
+        ByteBuffer all = ByteBuffer.allocate(body.length + MAC_BYTES).put(body).put(mac(subscriber, body));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(all.array());
+    }
+
+    /**
+     * The progress that a cursor says; if it was made for a log that is no more, nothing of this one was had.
+     *
+     * @throws InvalidCursorException unless we made it for this subscriber
+     */
+    public Progress decode(OrganizationId subscriber, String cursor) {
+        ByteBuffer in = open(subscriber, cursor);
+        boolean current = isOfThisLog(in);
+        Progress progress = readProgress(in);
+        if (in.remaining() > TICKET_BYTES) {
+            read(in);
+            in.position(in.position() + TICKET_BYTES);
+        }
+        if (in.hasRemaining()) {
+            progress.upTo(Instant.ofEpochSecond(read(in)));
+        }
+        return current ? progress.fromCursor() : Progress.beforeTheLog(lanes, progress.sequence());
+    }
+
+    /** Reads the version and what it says of the log. */
+    private boolean isOfThisLog(ByteBuffer in) {
+        if (in.get() == WITHOUT_LOG) {
+            return true;
+        }
+        byte[] named = new byte[LOG_BYTES];
+        in.get(named);
+        return Arrays.equals(named, log);
+    }
+
+    private ByteBuffer open(OrganizationId subscriber, String cursor) {
+        byte[] all = bytes(cursor);
+        byte[] body = Arrays.copyOf(all, all.length - MAC_BYTES);
+        byte[] mac = Arrays.copyOfRange(all, body.length, all.length);
+        boolean known = body[0] == VERSION || body[0] == WITHOUT_LOG;
+        if (!MessageDigest.isEqual(mac, mac(subscriber, body)) || !known) {
+            throw new InvalidCursorException();
+        }
+        return ByteBuffer.wrap(body);
+    }
+
+    private Progress readProgress(ByteBuffer in) {
+        long sequence = read(in);
+        if (read(in) != lanes) {
+            throw new InvalidCursorException();
+        }
+        List<Marks> marks = new ArrayList<>();
+        for (int lane = 0; lane < lanes; lane++) {
+            marks.add(readMarks(in));
+        }
+        return new Progress(marks, sequence);
+    }
+
+    private static byte[] bytes(String cursor) {
+        if (cursor.length() > MOST_CHARACTERS) {
+            throw new InvalidCursorException();
+        }
+        try {
+            byte[] all = Base64.getUrlDecoder().decode(cursor);
+            boolean oneForm =
+                    Base64.getUrlEncoder().withoutPadding().encodeToString(all).equals(cursor);
+            if (all.length > MAC_BYTES + 2 && oneForm) {
+                return all;
+            }
+        } catch (IllegalArgumentException notBase64) {
+            throw new InvalidCursorException(notBase64);
+        }
+        throw new InvalidCursorException();
+    }
+
+    private static void write(ByteArrayOutputStream out, Marks marks) {
+        long[] lookback = marks.lookback();
+        for (int topic = 0; topic < lookback.length; topic++) {
+            long offset = Math.max(0, marks.offset(topic));
+            write(out, offset);
+            write(out, marks.index(topic));
+            write(out, Math.max(0, offset - lookback[topic]));
+        }
+    }
+
+    private static Marks readMarks(ByteBuffer in) {
+        int topics = Flow.TOPICS.size();
+        long[] offsets = new long[topics];
+        int[] indexes = new int[topics];
+        long[] lookback = new long[topics];
+        for (int topic = 0; topic < topics; topic++) {
+            offsets[topic] = read(in);
+            indexes[topic] = (int) read(in);
+            lookback[topic] = offsets[topic] - read(in);
+        }
+        return new Marks(offsets, indexes, lookback);
+    }
+
+    private static void write(ByteArrayOutputStream out, long value) {
+        long rest = value;
+        while (rest > 0x7f) {
+            out.write((int) ((rest & 0x7f) | 0x80));
+            rest >>>= 7;
+        }
+        out.write((int) rest);
+    }
+
+    private static long read(ByteBuffer in) {
+        long value = 0;
+        for (int shift = 0; ; shift += 7) {
+            byte next = in.get();
+            value |= (long) (next & 0x7f) << shift;
+            if (next >= 0) {
+                return value;
+            }
+        }
+    }
+
+    private byte[] mac(OrganizationId subscriber, byte[] body) {
+        byte[] owner = (subscriber.value() + "\0").getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = ByteBuffer.allocate(owner.length + body.length)
+                .put(owner)
+                .put(body)
+                .array();
+        return Arrays.copyOf(hmac(key, bytes), MAC_BYTES);
+    }
+
+    private static byte[] hmac(SecretKeySpec key, byte[] bytes) {
+        try {
+            Mac mac = Mac.getInstance(HMAC);
+            mac.init(key);
+            return mac.doFinal(bytes);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has " + HMAC, e);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package health.countersign.notification.cursor;
+
+import health.countersign.platform.log.TopicLane;
+import java.util.List;
+
+/** The log no longer has something that comes after a subscriber's progress. */
+public final class ExpiredException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** What is missing: from this offset until before that one. */
+    public record Gap(TopicLane lane, long from, long until) {}
+
+    private final transient List<Gap> gaps;
+
+    public ExpiredException(List<Gap> gaps) {
+        super("Kafka has deleted " + gaps);
+        this.gaps = List.copyOf(gaps);
+    }
+
+    public List<Gap> gaps() {
+        return gaps;
+    }
+
+    /** Moves progress behind what is missing. */
+    public void skip(Progress progress) {
+        gaps.forEach(gap -> progress.lane(gap.lane().lane()).skip(gap.lane().topic(), gap.until()));
+    }
+}

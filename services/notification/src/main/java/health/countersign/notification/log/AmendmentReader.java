@@ -1,0 +1,94 @@
+package health.countersign.notification.log;
+
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.EventReader;
+import health.countersign.platform.log.LanePoll;
+import health.countersign.platform.log.Topic;
+import health.countersign.platform.log.TopicLane;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads the topic of amendments into {@link Versions}, as soon as this service may. Lives on one context. */
+final class AmendmentReader {
+    private static final Set<TopicLane> PLACE = Set.of(new TopicLane(Topic.CONSORTIUM, 0));
+    private static final long AGAIN_MILLIS = 30_000;
+    private static final long LOOK_MILLIS = 20;
+    private static final int MOST_LOOKS = 250;
+    private static final Logger LOG = LoggerFactory.getLogger(AmendmentReader.class);
+
+    private final Vertx vertx;
+    private final EventLog log;
+    private final Versions versions;
+    private Optional<EventReader> reader = Optional.empty();
+    private Future<Void> opening = Future.succeededFuture();
+    private Optional<Long> timer = Optional.empty();
+
+    AmendmentReader(Vertx vertx, EventLog log, Versions versions) {
+        this.vertx = vertx;
+        this.log = log.aside();
+        this.versions = versions;
+    }
+
+    /** Succeeds when what stands in the topic is read, or brokers have said that it may not be. */
+    Future<Void> start() {
+        return open().onSuccess(v -> {
+            timer = Optional.of(vertx.setPeriodic(AGAIN_MILLIS, tick -> open()));
+            if (reader.isEmpty()) {
+                LOG.atWarn()
+                        .addKeyValue("topic", Topic.CONSORTIUM.wire())
+                        .log("amendments cannot be followed: this service may not read their topic; the operator must"
+                                + " run './countersign topics create --rights'");
+            }
+        });
+    }
+
+    /** Succeeds when everything is read that stands in the topic now, or when that has taken too long. */
+    Future<Void> readToEnd() {
+        return open().compose(v -> reader.map(open -> open.ends(PLACE).compose(ends -> reach(open, ends, MOST_LOOKS)))
+                        .orElseGet(Future::succeededFuture))
+                .timeout(MOST_LOOKS * LOOK_MILLIS, TimeUnit.MILLISECONDS)
+                .otherwiseEmpty();
+    }
+
+    private Future<Void> reach(EventReader open, Map<TopicLane, Long> ends, int looks) {
+        return open.reached(ends)
+                .compose(reached -> reached.isEmpty() && looks > 0
+                        ? vertx.timer(LOOK_MILLIS).compose(v -> reach(open, ends, looks - 1))
+                        : Future.succeededFuture());
+    }
+
+    /** Also after a reader has ended because the log lost its place: to hear something twice changes nothing. */
+    private Future<Void> open() {
+        if (opening.isComplete() && reader.map(open -> open.ended().failed()).orElse(true)) {
+            opening = log.readable(Topic.CONSORTIUM).compose(readable -> readable ? read() : Future.succeededFuture());
+        }
+        return opening;
+    }
+
+    private Future<Void> read() {
+        return log.readAll("notification-amendments", PLACE, this::hear).compose(opened -> {
+            reader = Optional.of(opened);
+            return opened.caughtUp();
+        });
+    }
+
+    private Future<Void> hear(LanePoll poll) {
+        return vertx.executeBlocking(
+                () -> {
+                    versions.hear(poll.records());
+                    return null;
+                },
+                false);
+    }
+
+    Future<Void> stop() {
+        timer.ifPresent(vertx::cancelTimer);
+        return reader.map(EventReader::close).orElseGet(Future::succeededFuture);
+    }
+}

@@ -1,0 +1,172 @@
+package health.countersign.notification.log;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.Consortium;
+import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.ApprovalGiven;
+import health.countersign.domain.Event.ApprovalRefused;
+import health.countersign.domain.Event.BatchDrafted;
+import health.countersign.domain.Event.BatchSealed;
+import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.MalformedException;
+import health.countersign.domain.Organization;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.PublicKey;
+import health.countersign.domain.Seal;
+import health.countersign.domain.SignatureVerifier;
+import health.countersign.ledger.Draft;
+import health.countersign.ledger.Rules;
+import health.countersign.notification.event.Fact;
+import health.countersign.notification.event.Place;
+import health.countersign.platform.log.LanePoll;
+import health.countersign.platform.log.Recorded;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells genuine events from others: signed by the organization that they name, with a key that it has in some agreed
+ * version, in the topic and the lane where they belong. Whoever can write to the log can write anything there; what is
+ * not genuine is not told. Checking signatures takes its time: not for event loops.
+ */
+final class Authenticity {
+    private static final Logger LOG = LoggerFactory.getLogger(Authenticity.class);
+
+    private final Consortium consortium;
+    private final Versions versions;
+    private final SignatureVerifier verifier;
+
+    /**
+     * What was found in a poll, in order.
+     *
+     * @param doubted what no known version bears out
+     */
+    record Sifted(List<Fact> facts, List<Fact> doubted) {
+        /** The facts, when no more versions are to be learnt. */
+        List<Fact> settle() {
+            doubted.forEach(fact -> LOG.atWarn()
+                    .addKeyValue("topic", fact.place().topic().wire())
+                    .addKeyValue("lane", fact.place().lane())
+                    .addKeyValue("offset", fact.place().offset())
+                    .addKeyValue("event", fact.event().getClass().getSimpleName())
+                    .log(
+                            fact.event() instanceof BatchDrafted
+                                    ? "ignored a drafted batch that does not match its position"
+                                    : "ignored an event with an invalid signature, lane or version"));
+            return facts;
+        }
+    }
+
+    Authenticity(Consortium consortium, Versions versions, SignatureVerifier verifier) {
+        this.consortium = consortium;
+        this.versions = versions;
+        this.verifier = verifier;
+    }
+
+    Sifted sift(LanePoll poll) {
+        Sifted sifted = new Sifted(new ArrayList<>(), new ArrayList<>());
+        for (Recorded recorded : poll.records()) {
+            List<Event> events = recorded.events();
+            for (int i = 0; i < events.size(); i++) {
+                Place place =
+                        new Place(poll.topic(), poll.lane(), recorded.position().offset(), i * Place.WIDTH);
+                sift(new Fact(place, recorded.appendTime(), events.get(i), versions.inForce(), List.of()), sifted);
+            }
+        }
+        return sifted;
+    }
+
+    private void sift(Fact said, Sifted sifted) {
+        if (!said.place().topic().takes(said.event())) {
+            return;
+        }
+        Optional<Fact> genuine = genuine(said);
+        genuine.ifPresent(sifted.facts()::add);
+        if (genuine.isPresent() || isRecoverySeal(said.event())) {
+            return;
+        }
+        sifted.doubted().add(said);
+        if (said.event() instanceof BatchDrafted) {
+            sifted.facts().add(said); // it tells of no change, and its seals need not wait for it
+        }
+    }
+
+    private Optional<Fact> genuine(Fact said) {
+        Event event = said.event();
+        Optional<Fact> fact = Optional.of(said);
+        if (event instanceof ProposalSubmitted submitted) {
+            return proposed(said, submitted.proposal());
+        } else if (event instanceof BatchDrafted drafted) {
+            return versions.agreed().stream()
+                    .flatMap(rules -> drafted(said, drafted, rules).stream())
+                    .findFirst();
+        } else if (event instanceof ApprovalGiven given) {
+            return fact.filter(v -> ever(rules -> rules.check().signed(given.approval())));
+        } else if (event instanceof ApprovalRefused refused) {
+            return fact.filter(v -> ever(rules -> rules.check().signed(refused.refusal())));
+        } else if (event instanceof BatchSealed sealed) {
+            return fact.filter(v -> sealed(sealed.seal(), Organization.Keys::seal));
+        }
+        return fact;
+    }
+
+    private boolean ever(Predicate<Rules> holds) {
+        return versions.agreed().stream().anyMatch(holds);
+    }
+
+    private Optional<Fact> proposed(Fact said, Proposal proposal) {
+        boolean genuine = proposal.header().card().lane(consortium.document().lanes())
+                        == said.place().lane()
+                && ever(rules -> rules.check().authored(proposal));
+        Optional<Epoch> named = versions.agreed().stream()
+                .map(Rules::epoch)
+                .filter(epoch ->
+                        epoch.document().version().equals(proposal.header().consortium()))
+                .findFirst();
+        return named.filter(epoch -> genuine)
+                .map(epoch -> new Fact(said.place(), said.time(), withoutContent(proposal), epoch, List.of()));
+    }
+
+    /** Many facts may wait in memory. */
+    private static Event withoutContent(Proposal proposal) {
+        return new ProposalSubmitted(proposal, Bytes.of(new byte[0]), List.of());
+    }
+
+    /** Those seal epochs only, of which nothing is told. */
+    private boolean isRecoverySeal(Event event) {
+        return event instanceof BatchSealed sealed && sealed(sealed.seal(), Organization.Keys::recovery);
+    }
+
+    private boolean sealed(Seal seal, Function<Organization.Keys, PublicKey> key) {
+        return ever(rules -> rules.document()
+                .organization(seal.organization())
+                .filter(member -> verifier.verifies(
+                        key.apply(member.keys()), seal.batch().message().bytes(), seal.signature()))
+                .isPresent());
+    }
+
+    /** Nothing if it is no draft of this version, or not what its position says; members object to that. */
+    private Optional<Fact> drafted(Fact said, BatchDrafted drafted, Rules rules) {
+        try {
+            Draft draft = rules.transactions().read(consortium, said.place().lane(), drafted.transaction());
+            if (draft.position().equals(drafted.batch())
+                    && draft.batch().consortium().equals(rules.document().version())) {
+                return Optional.of(new Fact(
+                        said.place(),
+                        said.time(),
+                        new BatchDrafted(drafted.batch(), ""),
+                        rules.epoch(),
+                        draft.batch().changes().stream().map(EndorsedChange::id).toList()));
+            }
+        } catch (MalformedException e) {
+            LOG.atDebug().setCause(e).log("cannot read a drafted batch by this version");
+        }
+        return Optional.empty();
+    }
+}

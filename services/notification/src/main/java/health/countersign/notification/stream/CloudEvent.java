@@ -1,0 +1,121 @@
+package health.countersign.notification.stream;
+
+import health.countersign.domain.ConsortiumVersion;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Subject;
+import health.countersign.notification.event.Notification;
+import health.countersign.notification.event.Step;
+import io.netty.util.NetUtil;
+import io.vertx.core.http.HttpServerRequest;
+import java.net.URI;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The envelope of a notification: CloudEvents 1.0 in JSON, with our extensions. */
+public final class CloudEvent {
+    /** Where the schemas are served that events name. */
+    public static final String SCHEMAS = "/schemas/notification-v1.json";
+
+    private final String consortium;
+    private final Map<String, URI> services;
+    private final Optional<URI> publicUrl;
+
+    /**
+     * @param services where the services of organizations are, as far as that is known
+     * @param publicUrl where this one is; without it, where each subscriber has reached it
+     */
+    public CloudEvent(ConsortiumVersion version, Map<String, URI> services, Optional<URI> publicUrl) {
+        this.consortium = "urn:countersign:" + version.id();
+        this.services = services;
+        this.publicUrl = publicUrl;
+    }
+
+    /** The address of this service for whoever sends this request. */
+    public static String address(HttpServerRequest request) {
+        boolean tls = request.isSSL() || "https".equalsIgnoreCase(request.getHeader("x-forwarded-proto"));
+        String local = request.localAddress().hostAddress();
+        String authority = request.authority() == null
+                        || request.authority().host().isEmpty()
+                ? NetUtil.toSocketAddressString(local, request.localAddress().port())
+                : request.authority().toString();
+        return (tls ? "https://" : "http://") + authority;
+    }
+
+    /**
+     * The envelope as a JSON tree.
+     *
+     * @param sequence of the notification within the subscription, from 1, without gaps
+     * @param address at which the subscriber has reached this service
+     */
+    public Map<String, Object> tree(
+            Notification notification, long sequence, OrganizationId subscriber, String address) {
+        Map<String, Object> tree = new LinkedHashMap<>();
+        String card = notification.change().subject().card().value();
+        tree.put("specversion", "1.0");
+        tree.put("id", notification.id());
+        tree.put("source", source(notification));
+        tree.put("type", notification.step().type());
+        tree.put("subject", card);
+        tree.put("time", notification.time().toString());
+        tree.put("datacontenttype", "application/json");
+        tree.put("dataschema", schema(address, notification.step().wire()));
+        tree.put("sequence", Long.toString(sequence));
+        tree.put("partitionkey", card);
+        tree.put("proposalid", notification.change().subject().change().hex());
+        notification.position().ifPresent(position -> {
+            tree.put("txid", position.transaction());
+            tree.put("height", position.height());
+        });
+        tree.put("data", data(notification, subscriber));
+        return tree;
+    }
+
+    /** An event that is about a subscription, and about no card. */
+    public Map<String, Object> announcement(
+            String name, String id, Instant time, Map<String, Object> data, String address) {
+        Map<String, Object> tree = new LinkedHashMap<>();
+        tree.put("specversion", "1.0");
+        tree.put("id", id);
+        tree.put("source", consortium + ":subscriptions");
+        tree.put("type", "health.countersign." + name + ".v1");
+        tree.put("time", time.toString());
+        tree.put("datacontenttype", "application/json");
+        tree.put("dataschema", schema(address, name));
+        tree.put("data", data);
+        return tree;
+    }
+
+    private String schema(String address, String name) {
+        return publicUrl.map(CloudEvent::base).orElse(address) + SCHEMAS + "#" + name;
+    }
+
+    private Map<String, Object> data(Notification notification, OrganizationId subscriber) {
+        Subject subject = notification.change().subject();
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("change", subject.change().hex());
+        data.put("card", subject.card().value());
+        data.put("section", subject.section().wire());
+        data.put("author", subject.author().value());
+        data.putAll(notification.data());
+        if (notification.step() == Step.COMMITTED) {
+            URI service = services.get(subscriber.value());
+            String fhir = service == null ? "" : base(service) + "/fhir/";
+            data.put("provenance", fhir + "Provenance/" + subject.change().hex());
+        }
+        return data;
+    }
+
+    private static String base(URI address) {
+        String text = address.toString();
+        return text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
+    }
+
+    private String source(Notification notification) {
+        return notification
+                .actor()
+                .map(actor -> consortium + ":organization:" + actor)
+                .orElse(consortium + ":lane:" + notification.place().lane());
+    }
+}

@@ -1,0 +1,105 @@
+package health.countersign.notification.stream;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.MalformedException;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import health.countersign.notification.event.Step;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Reads filters strictly and refuses one that nobody could satisfy: a type, section or organization that never
+ * was there.
+ */
+public final class FilterReader {
+    private static final Set<String> NAMES = Set.of("types", "sections", "organizations", "cards", "own");
+    private static final int MOST_VALUES = 1_000;
+
+    private final Supplier<Epoch> inForce;
+
+    public FilterReader(Supplier<Epoch> inForce) {
+        this.inForce = inForce;
+    }
+
+    /**
+     * Reads {@code {types, sections, organizations, cards, own}}, each of them optional.
+     *
+     * @throws MalformedException with a JSON pointer to what is wrong
+     */
+    public Filter of(Map<?, ?> tree) {
+        Set<Object> unknown = new HashSet<>(tree.keySet());
+        unknown.removeAll(NAMES);
+        if (!unknown.isEmpty()) {
+            throw new MalformedException("", "the fields of a filter are " + new TreeSet<>(NAMES));
+        }
+        return new Filter(
+                values(tree, "types", this::step),
+                values(tree, "sections", this::section),
+                values(tree, "organizations", this::organization),
+                values(tree, "cards", CardId::new),
+                flag(tree.get("own")));
+    }
+
+    private Step step(String name) {
+        return Step.of(name).orElseThrow(() -> new IllegalArgumentException("unknown type of notification"));
+    }
+
+    private Section section(String name) {
+        Section section = Section.of(name);
+        if (inForce.get().all().stream()
+                .allMatch(epoch -> epoch.document().terms(section).isEmpty())) {
+            throw new IllegalArgumentException("the consortium does not use this section");
+        }
+        return section;
+    }
+
+    private OrganizationId organization(String name) {
+        OrganizationId id = new OrganizationId(name);
+        if (inForce.get().everMember(id).isEmpty()) {
+            throw new IllegalArgumentException("not a member of the consortium");
+        }
+        return id;
+    }
+
+    private static boolean flag(Object value) {
+        if (value == null || value instanceof Boolean) {
+            return Boolean.TRUE.equals(value);
+        }
+        throw new MalformedException("/own", "must be true or false");
+    }
+
+    private static <T> Set<T> values(Map<?, ?> tree, String name, Function<String, T> read) {
+        if (!tree.containsKey(name)) {
+            return Set.of();
+        }
+        if (!(tree.get(name) instanceof List<?> list) || list.isEmpty() || list.size() > MOST_VALUES) {
+            throw new MalformedException("/" + name, "must be a list of 1 to " + MOST_VALUES + " strings");
+        }
+        return each(list, name, read);
+    }
+
+    private static <T> Set<T> each(Collection<?> list, String name, Function<String, T> read) {
+        Set<T> values = new HashSet<>();
+        int index = 0;
+        for (Object item : list) {
+            String pointer = "/" + name + "/" + index++;
+            if (!(item instanceof String text)) {
+                throw new MalformedException(pointer, "must be a string");
+            }
+            try {
+                values.add(read.apply(text));
+            } catch (IllegalArgumentException e) {
+                throw new MalformedException(pointer, e.getMessage());
+            }
+        }
+        return values;
+    }
+}

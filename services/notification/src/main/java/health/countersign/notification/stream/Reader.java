@@ -1,0 +1,16 @@
+package health.countersign.notification.stream;
+
+import health.countersign.domain.OrganizationId;
+import health.countersign.platform.auth.Caller;
+import java.util.Optional;
+
+/**
+ * Who hears of changes.
+ *
+ * @param purpose what for, if the caller said so
+ */
+public record Reader(Caller caller, Optional<String> purpose) {
+    public OrganizationId organization() {
+        return caller.organization();
+    }
+}
