@@ -143,7 +143,7 @@ class DemoIT {
     private static JsonObject get(ConsortiumClients clients, String path) {
         Response reply = clients.members().of(HOSPITAL).get(path).await();
         assertThat(reply.isSuccess()).as(reply.problem().toString()).isTrue();
-        return new JsonObject(reply.body().toString().replaceAll("\"at\":\\d+,", ""));
+        return new JsonObject(reply.body().toString().replaceAll("\"at\":\\d+", "\"at\":0"));
     }
 
     private static void delete(Path directory) throws Exception {

@@ -1,6 +1,7 @@
 package health.countersign.app.leak;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import health.countersign.app.leak.Visitor.Kind;
 import health.countersign.domain.OrganizationId;
@@ -10,6 +11,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.client.WebClient;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +34,14 @@ public final class Asking implements AutoCloseable {
     }
 
     void all(List<Cell> cells) {
+        List<Cell.Answer> all = new ArrayList<>();
         for (int from = 0; from < cells.size(); from += AT_ONCE) {
             List<Future<Cell.Answer>> answers = cells.subList(from, Math.min(cells.size(), from + AT_ONCE)).stream()
                     .map(cell -> cell.ask(client))
                     .toList();
-            Future.all(answers).await().<Cell.Answer>list().forEach(this::judge);
+            all.addAll(Future.all(answers).await().<Cell.Answer>list());
         }
+        assertAll(all.stream().map(answer -> () -> judge(answer)));
         asked += cells.size();
     }
 

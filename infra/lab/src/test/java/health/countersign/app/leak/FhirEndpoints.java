@@ -60,7 +60,7 @@ final class FhirEndpoints {
         rows.put("PATCH /fhir/:type", () -> own.at(HttpMethod.PATCH, "/fhir/Patient?identifier=nobody", 404));
         rows.put("PATCH /fhir/:type/:id", () -> own.at(HttpMethod.PATCH, NOBODY, 404));
         List.of("$", "%24").forEach(dollar -> operations(rows, own, dollar, reads.test(Section.MEDICAL)));
-        rows.put("POST /fhir/Binary", () -> own.at(HttpMethod.POST, "/fhir/Binary", 400));
+        rows.put("POST /fhir/Binary", () -> own.at(HttpMethod.POST, "/fhir/Binary", 422));
         rows.put("PUT /fhir/Binary/:id", () -> own.at(HttpMethod.PUT, "/fhir/Binary/none", 405));
         for (String route : List.of("", "/_history/:version")) {
             rows.put(
