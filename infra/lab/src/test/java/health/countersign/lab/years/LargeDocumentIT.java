@@ -8,6 +8,7 @@ import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.domain.Digest;
 import health.countersign.lab.years.Office.Card;
 import health.countersign.member.attachment.Hashing;
+import health.countersign.processes.LongCampaign;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,14 +27,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Services in processes of their own, each with less memory than the files that are under way at once. */
-@Tag("campaign")
+@LongCampaign
 class LargeDocumentIT {
     private static final int BYTES = 60_000_000;
     private static final int AT_ONCE = 6;
@@ -112,10 +115,16 @@ class LargeDocumentIT {
         while (answers.size() < AT_ONCE) {
             answers.add(download());
         }
-        for (HttpResponse<InputStream> answer : answers) {
-            assertThat(answer.headers().firstValue("content-type")).contains("application/pdf");
-            assertThat(digest(answer)).isEqualTo(original);
-        }
+        assertThat(answers)
+                .allSatisfy(answer ->
+                        assertThat(answer.headers().firstValue("content-type")).contains("application/pdf"));
+        // Side by side: a connection of which nobody reads is closed.
+        ExecutorService readers = Executors.newFixedThreadPool(AT_ONCE);
+        List<Future<Digest>> digests = answers.stream()
+                .map(answer -> readers.submit(() -> digest(answer)))
+                .toList();
+        readers.shutdown();
+        assertThat(digests).allSatisfy(digest -> assertThat(digest.get()).isEqualTo(original));
     }
 
     private void aFlippedByteIsNoticedAndMended() throws IOException {
