@@ -22,6 +22,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.keys.Agreement;
 import health.countersign.processes.BrowserModules;
+import health.countersign.processes.LongCampaign;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -36,13 +37,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The demo with one patient whose every text is a canary: through everything, then scanned, then built anew. */
-@Tag("campaign")
+@LongCampaign
 class DemoIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-b");

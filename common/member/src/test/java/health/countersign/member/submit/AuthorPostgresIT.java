@@ -3,14 +3,14 @@ package health.countersign.member.submit;
 import health.countersign.member.PostgresViews;
 import health.countersign.member.Village;
 import health.countersign.member.store.engine.StoreSettings;
+import health.countersign.processes.LongCampaign;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same with read models on PostgreSQL, which are made once: each test has a card of its own. */
-@Tag("campaign")
+@LongCampaign
 class AuthorPostgresIT extends AuthorTest {
     private static PostgresViews views;
     private static Village village;
