@@ -38,12 +38,12 @@ enum Defect {
             Spoilt.DoesNothing.class,
             "notification.ResumeTest#atEveryCutNothingIsLostAndNothingRepeatedWhicheverProcessGoesOn"),
     LEAK_A_CONTENT_KEY(
-            "a section's keys are wrapped to every party of the card, reader or not",
+            "a section's keys are encrypted to every party of the card, reader or not",
             "domain.ConsortiumDocument#readers(Section, Parties)",
             Spoilt.EverybodyReads.class,
             "member.keys.SectionStartTest#everyReaderAndNobodyElseGetsBothKeys"),
     SEAL_WITHOUT_QUORUM(
-            "a batch is sealed without a look at its changes' quorums",
+            "a batch is signed without a look at its changes' quorums",
             "domain.BatchCheck#endorsed(Header, Set)",
             Spoilt.SaysYes.class,
             "domain.BatchCheckTest#aChangeWithoutItsQuorumIsNamed"),
@@ -68,7 +68,7 @@ enum Defect {
             Spoilt.ListsNothing.class,
             "validator.lane.LaneStateMachineTest#theParkedChangeGoesOnWhenTheWinnerFails"),
     TAKE_AN_APPROVAL_AS_A_SEAL(
-            "a signature by an organization's approval key passes for its seal",
+            "a signature by an organization's approval key passes for its batch signature",
             "ledger.LaneTransactions#assemble(Draft, Branch, Map, SignatureVerifier)",
             Spoilt.TakesEitherKey.class,
             "ledger.LaneTransactionsTest#anInvalidSealIsDroppedAndItsGiverNamed"),
@@ -88,7 +88,7 @@ enum Defect {
             Spoilt.SaysYes.class,
             "domain.BatchCheckTest#onlyPartiesThatMayWriteDoSoAndOnlyUnderThePolicyInForce"),
     REUSE_A_REFUSED_SEAL(
-            "a seal that the ledger refused is taken again for the same batch",
+            "a batch signature that the ledger refused is taken again for the same batch",
             "validator.lane.Flight#dropped(OrganizationId)",
             Spoilt.DoesNothing.class,
             "validator.lane.BatchInFlightTest#aSealThatTheLedgerRefusedIsNotTakenAgain"),
