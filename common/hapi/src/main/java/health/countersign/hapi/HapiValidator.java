@@ -9,6 +9,7 @@ import health.countersign.fhir.ValidationIssue;
 import health.countersign.fhir.ValidationIssue.Severity;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.hl7.fhir.common.hapi.validation.support.CommonCodeSystemsTerminologyService;
 import org.hl7.fhir.common.hapi.validation.support.InMemoryTerminologyServerValidationSupport;
@@ -20,6 +21,7 @@ import org.hl7.fhir.utilities.http.ManagedWebAccess.WebAccessPolicy;
 /** HAPI's validator with the definitions and codes that come with it, and without any network. */
 final class HapiValidator {
     private static final int MOST_ISSUES = 100;
+    private static final int ATTEMPTS = 3;
     /** A reference such as {@code Practitioner?identifier=a|b}, for which HAPI wants an HTTP client. */
     private static final Pattern SEARCH = Pattern.compile("\"reference\":\"([A-Za-z]{1,64})\\?(?:[^\"\\\\]|\\\\.)*+\"");
 
@@ -45,11 +47,24 @@ final class HapiValidator {
     /** The worst first, at most 100. It takes tens of milliseconds, and seconds the first time. */
     List<ValidationIssue> check(JsonNode resource) {
         String json = SEARCH.matcher(resource.toString()).replaceAll("\"reference\":\"$1/search\"");
-        return validator.validateWithResult(json).getMessages().stream()
+        return withoutPause(() -> validator.validateWithResult(json).getMessages()).stream()
                 .map(HapiValidator::issue)
                 .sorted(Comparator.comparing(ValidationIssue::severity))
                 .limit(MOST_ISSUES)
                 .toList();
+    }
+
+    /** HAPI gives each pattern half a second by the clock, so a pause of this process would make a value invalid. */
+    static List<SingleValidationMessage> withoutPause(Supplier<List<SingleValidationMessage>> validation) {
+        List<SingleValidationMessage> said = validation.get();
+        for (int attempt = 1; attempt < ATTEMPTS && said.stream().anyMatch(HapiValidator::isTimeout); attempt++) {
+            said = validation.get();
+        }
+        return said;
+    }
+
+    private static boolean isTimeout(SingleValidationMessage message) {
+        return message.getMessage().contains("Regex evaluation timed out");
     }
 
     private static ValidationIssue issue(SingleValidationMessage message) {
