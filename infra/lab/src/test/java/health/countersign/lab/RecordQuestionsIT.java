@@ -18,6 +18,7 @@ import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.keys.Agreement;
 import health.countersign.platform.http.Chromium;
+import health.countersign.processes.LongCampaign;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,13 +30,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** After the demo, people ask the page what they want to know, each signed in as who asks it. */
-@Tag("campaign")
+@LongCampaign
 class RecordQuestionsIT {
     private static final double PATIENCE = Duration.ofMinutes(1).toMillis();
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");

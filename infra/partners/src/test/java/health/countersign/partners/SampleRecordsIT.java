@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.member.review.resource.FhirJson;
+import health.countersign.processes.LongCampaign;
 import health.countersign.processes.Samples;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,18 +46,28 @@ class SampleRecordsIT {
         this.organizations = organizations;
     }
 
+    @Test
+    void everyEntryIsThereAsItWasSent() {
+        Map<String, String> sent = record(bundled(1));
+
+        awaitEverything(sent);
+    }
+
+    @LongCampaign
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5})
-    void everyEntryIsThereAsItWasSent(int number) {
+    @ValueSource(ints = {2, 3, 4, 5})
+    void soItIsWithTheOtherBundledPatients(int number) {
         Map<String, String> sent = record(bundled(number));
 
         awaitEverything(sent);
+        isUsCorePatient(first(sent, "Patient"));
     }
 
     /**
      * Other people than the bundled ones. Of the five, these two have all that the bundled ones lack: allergies, and
      * more entries of one section than a change holds.
      */
+    @LongCampaign
     @ParameterizedTest
     @ValueSource(ints = {2, 5})
     void soIsEveryEntryOfLongerRecords(int number) throws IOException {
@@ -67,11 +78,12 @@ class SampleRecordsIT {
         awaitEverything(sent);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5})
-    void whoWasAUsCorePatientIsStillOne(int number) {
-        String patient = first(record(bundled(number)), "Patient");
+    @Test
+    void whoWasAUsCorePatientIsStillOne() {
+        isUsCorePatient(first(record(bundled(1)), "Patient"));
+    }
 
+    private void isUsCorePatient(String patient) {
         List<JsonNode> answers = patients(patient);
 
         assertThat(answers)
