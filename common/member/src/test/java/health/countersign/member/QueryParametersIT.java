@@ -45,8 +45,9 @@ class QueryParametersIT extends Ward {
             String path = query.getKey().replace("{card}", card).replace("{change}", change);
             for (JsonObject parameter : query.getValue()) {
                 String name = parameter.getString("name");
-                for (String value : VALUES) {
-                    int status = status(path, Map.of("reference", "Patient/" + patient), name, value);
+                // No schema says which time zones there are.
+                for (String value : name.equals("zone") ? List.of("America/Chicago", "UTC") : VALUES) {
+                    int status = status(path, required(path, patient), name, value);
                     if ((status == 400) == contract.takes(parameter, value)) {
                         disagreements.add("%s?%s=%s: %d".formatted(query.getKey(), name, value, status));
                     }
@@ -55,6 +56,12 @@ class QueryParametersIT extends Ward {
         }
 
         assertThat(disagreements).isEmpty();
+    }
+
+    private static Map<String, String> required(String path, String patient) {
+        return path.endsWith("/visits")
+                ? Map.of("from", "2026-03-09", "author", "hospital-a")
+                : Map.of("reference", "Patient/" + patient);
     }
 
     private static int status(String path, Map<String, String> usual, String name, String value) throws Exception {

@@ -532,12 +532,12 @@ paths:
           description: |
             An identifier of a practitioner, an organization or a location that the visit names, as `system|value`. The
             most specific comes first. This or `author` is required.
-          schema: {type: array, maxItems: 10, items: {type: string}}
+          schema: {type: array, maxItems: 10, items: {type: string, pattern: '^[^|]+\|.+$'}}
           example: ["http://hl7.org/fhir/sid/us-npi|1234567893"]
         - name: author
           in: query
           description: A member that wrote the visit. It counts like a last provider.
-          schema: {type: string}
+          schema: {type: string, pattern: '^[a-z][a-z0-9-]{1,62}$'}
         - name: number
           in: query
           description: The value of an identifier of the visit, or its `reference`.
