@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class TimeDeskIT {
+class TimeHandlerIT {
     private static final int LANES = 2;
 
     @TempDir
