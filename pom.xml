@@ -779,18 +779,23 @@
               <arg>${java.lint}</arg>
               <arg>-Xmaxwarns</arg>
               <arg>1000</arg>
-              <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-            </annotationProcessorPaths>
+            <!-- As a plugin of javac, Error Prone would be loaded and warmed up anew for each folder of sources. -->
+            <compilerId>javac-with-errorprone</compilerId>
           </configuration>
+          <dependencies>
+            <dependency>
+              <groupId>org.codehaus.plexus</groupId>
+              <artifactId>plexus-compiler-javac-errorprone</artifactId>
+              <version>2.15.0</version>
+            </dependency>
+            <dependency>
+              <groupId>com.google.errorprone</groupId>
+              <artifactId>error_prone_core</artifactId>
+              <version>${errorprone.version}</version>
+            </dependency>
+          </dependencies>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -1016,7 +1021,7 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <compilerArgs combine.self="override"/>
-                <annotationProcessorPaths combine.self="override"/>
+                <compilerId>javac</compilerId>
               </configuration>
             </plugin>
           </plugins>
