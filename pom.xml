@@ -86,6 +86,7 @@
     <caffeine.version>3.2.0</caffeine.version>
     <checkstyle.version>12.3.1</checkstyle.version>
     <commons-codec.version>1.18.0</commons-codec.version>
+    <commons-io.version>2.17.0</commons-io.version>
     <cryptoconditions.version>1.0</cryptoconditions.version>
     <eddsa.version>0.3.0</eddsa.version>
     <errorprone.version>2.42.0</errorprone.version>
@@ -606,6 +607,11 @@
           <groupId>com.github.ben-manes.caffeine</groupId>
           <artifactId>caffeine</artifactId>
           <version>${caffeine.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>commons-io</groupId>
+          <artifactId>commons-io</artifactId>
+          <version>${commons-io.version}</version>
         </dependency>
         <dependency>
           <groupId>commons-codec</groupId>

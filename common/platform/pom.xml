@@ -76,6 +76,10 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-embedded</artifactId>
       <scope>test</scope>

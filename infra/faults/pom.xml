@@ -24,6 +24,10 @@
       <artifactId>byte-buddy</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
+    <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-processes</artifactId>
       <version>${project.version}</version>

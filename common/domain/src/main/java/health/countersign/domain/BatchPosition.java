@@ -17,13 +17,12 @@ public record BatchPosition(int lane, long seq, int attempt, Digest message) {
     }
 
     static BatchPosition of(Object tree) {
-        Fields fields = Fields.of(tree);
-        BatchPosition position = new BatchPosition(
-                fields.index("lane", Integer.MAX_VALUE),
-                fields.integer("seq"),
-                fields.index("attempt", Integer.MAX_VALUE),
-                fields.value("message", Digest::new));
-        fields.end();
-        return position;
+        return Fields.read(
+                tree,
+                fields -> new BatchPosition(
+                        fields.index("lane", Integer.MAX_VALUE),
+                        fields.integer("seq"),
+                        fields.index("attempt", Integer.MAX_VALUE),
+                        fields.value("message", Digest::new)));
     }
 }

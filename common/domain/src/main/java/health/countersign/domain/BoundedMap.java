@@ -5,7 +5,6 @@ import java.util.Map;
 
 /** A map that never holds more than so many entries. For one thread at a time. */
 public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
-    private static final long serialVersionUID = 1L;
 
     private final int most;
 

@@ -1,9 +1,12 @@
 package health.countersign.domain;
 
+import java.security.SecureRandom;
 import java.util.Arrays;
 
 /** Bytes that do not change and that compare by value; base64url on the wire. */
 public final class Bytes {
+    private static final SecureRandom RANDOM = new SecureRandom();
+
     private final byte[] value;
 
     private Bytes(byte[] value) {
@@ -12,6 +15,13 @@ public final class Bytes {
 
     public static Bytes of(byte[] bytes) {
         return new Bytes(bytes.clone());
+    }
+
+    /** So many that nobody can guess. */
+    public static Bytes random(int length) {
+        byte[] bytes = new byte[length];
+        RANDOM.nextBytes(bytes);
+        return new Bytes(bytes);
     }
 
     public static Bytes ofBase64(String base64) {

@@ -51,15 +51,14 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
         }
 
         private static Leaf of(Object tree) {
-            Fields fields = Fields.of(tree);
-            Leaf leaf = new Leaf(
-                    fields.index("entry", 10_000),
-                    fields.value("field", LeafField::of),
-                    fields.value("random", Bytes::ofBase64),
-                    fields.value("value", Bytes::ofBase64),
-                    fields.list("path", item -> new Digest((String) item)));
-            fields.end();
-            return leaf;
+            return Fields.read(
+                    tree,
+                    fields -> new Leaf(
+                            fields.index("entry", 10_000),
+                            fields.value("field", LeafField::of),
+                            fields.value("random", Bytes::ofBase64),
+                            fields.value("value", Bytes::ofBase64),
+                            fields.list("path", item -> new Digest((String) item))));
         }
     }
 
@@ -91,10 +90,11 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
 
     /** Reads a citation strictly; whether it is true only {@link #opens} tells. */
     public static Citation of(Object tree) {
-        Fields fields = Fields.of(tree);
-        Citation citation = new Citation(
-                fields.value("change", ChangeId::new), fields.index("leaves", 70_000), fields.list("opened", Leaf::of));
-        fields.end();
-        return citation;
+        return Fields.read(
+                tree,
+                fields -> new Citation(
+                        fields.value("change", ChangeId::new),
+                        fields.index("leaves", 70_000),
+                        fields.list("opened", Leaf::of)));
     }
 }

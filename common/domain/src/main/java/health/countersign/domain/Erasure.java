@@ -18,10 +18,9 @@ public record Erasure(boolean wholeCard, List<OrganizationId> others) {
     }
 
     static Erasure of(Object tree) {
-        Fields fields = Fields.of(tree);
-        Erasure erasure =
-                new Erasure(fields.bool("card"), fields.list("others", item -> new OrganizationId((String) item)));
-        fields.end();
-        return erasure;
+        return Fields.read(
+                tree,
+                fields -> new Erasure(
+                        fields.bool("card"), fields.list("others", item -> new OrganizationId((String) item))));
     }
 }

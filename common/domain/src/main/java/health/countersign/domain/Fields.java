@@ -27,6 +27,14 @@ public final class Fields {
         return of(tree, "");
     }
 
+    /** Reads an object, and refuses it if it has fields that the reader did not ask for. */
+    public static <T> T read(Object tree, Function<Fields, T> reader) {
+        Fields fields = of(tree);
+        T value = reader.apply(fields);
+        fields.end();
+        return value;
+    }
+
     /** Begins to read an object that stands at {@code pointer} of a larger tree. */
     public static Fields of(Object tree, String pointer) {
         if (tree instanceof Map<?, ?> map) {

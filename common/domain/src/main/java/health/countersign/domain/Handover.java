@@ -21,10 +21,9 @@ public record Handover(List<OrganizationId> parties, boolean history) {
     }
 
     static Handover of(Object tree) {
-        Fields fields = Fields.of(tree);
-        Handover handover =
-                new Handover(fields.list("parties", item -> new OrganizationId((String) item)), fields.bool("history"));
-        fields.end();
-        return handover;
+        return Fields.read(
+                tree,
+                fields -> new Handover(
+                        fields.list("parties", item -> new OrganizationId((String) item)), fields.bool("history")));
     }
 }

@@ -63,9 +63,7 @@ public record LedgerChain(String chain, List<Validator> validators) {
 
     /** Reads a chain strictly. */
     public static LedgerChain of(Object tree) {
-        Fields fields = Fields.of(tree);
-        LedgerChain chain = new LedgerChain(fields.string("chain"), fields.list("validators", Validator::of));
-        fields.end();
-        return chain;
+        return Fields.read(
+                tree, fields -> new LedgerChain(fields.string("chain"), fields.list("validators", Validator::of)));
     }
 }

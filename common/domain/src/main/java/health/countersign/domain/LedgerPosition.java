@@ -19,13 +19,12 @@ public record LedgerPosition(int lane, long seq, String transaction, long height
     }
 
     static LedgerPosition of(Object tree) {
-        Fields fields = Fields.of(tree);
-        LedgerPosition position = new LedgerPosition(
-                fields.index("lane", Integer.MAX_VALUE),
-                fields.integer("seq"),
-                fields.string("transaction"),
-                fields.integer("height"));
-        fields.end();
-        return position;
+        return Fields.read(
+                tree,
+                fields -> new LedgerPosition(
+                        fields.index("lane", Integer.MAX_VALUE),
+                        fields.integer("seq"),
+                        fields.string("transaction"),
+                        fields.integer("height")));
     }
 }

@@ -23,11 +23,10 @@ public record Objection(
         }
 
         static Violation of(Object tree) {
-            Fields fields = Fields.of(tree);
-            Violation violation = new Violation(
-                    fields.optional("change", ChangeId::new), fields.value("condition", BatchCondition::of));
-            fields.end();
-            return violation;
+            return Fields.read(
+                    tree,
+                    fields -> new Violation(
+                            fields.optional("change", ChangeId::new), fields.value("condition", BatchCondition::of)));
         }
     }
 

@@ -33,14 +33,13 @@ public record Organization(OrganizationId id, String name, Set<Role> roles, Keys
         }
 
         static Keys of(Object tree) {
-            Fields fields = Fields.of(tree);
-            Keys keys = new Keys(
-                    fields.value("approval", PublicKey::new),
-                    fields.value("seal", PublicKey::new),
-                    fields.value("recovery", PublicKey::new),
-                    fields.value("wrapping", PublicKey::new));
-            fields.end();
-            return keys;
+            return Fields.read(
+                    tree,
+                    fields -> new Keys(
+                            fields.value("approval", PublicKey::new),
+                            fields.value("seal", PublicKey::new),
+                            fields.value("recovery", PublicKey::new),
+                            fields.value("wrapping", PublicKey::new)));
         }
     }
 
@@ -55,13 +54,12 @@ public record Organization(OrganizationId id, String name, Set<Role> roles, Keys
 
     /** Reads an organization strictly. */
     public static Organization of(Object tree) {
-        Fields fields = Fields.of(tree);
-        Organization organization = new Organization(
-                fields.value("id", OrganizationId::new),
-                fields.string("name"),
-                Set.copyOf(fields.list("roles", item -> new Role((String) item))),
-                fields.object("keys", Keys::of));
-        fields.end();
-        return organization;
+        return Fields.read(
+                tree,
+                fields -> new Organization(
+                        fields.value("id", OrganizationId::new),
+                        fields.string("name"),
+                        Set.copyOf(fields.list("roles", item -> new Role((String) item))),
+                        fields.object("keys", Keys::of)));
     }
 }

@@ -22,12 +22,11 @@ public record SectionTerms(Set<Role> writers, Set<Role> readers, EndorsementPoli
     }
 
     static SectionTerms of(Object tree) {
-        Fields fields = Fields.of(tree);
-        SectionTerms terms = new SectionTerms(
-                Set.copyOf(fields.list("writers", item -> new Role((String) item))),
-                Set.copyOf(fields.list("readers", item -> new Role((String) item))),
-                fields.value("policy", PolicyText::parse));
-        fields.end();
-        return terms;
+        return Fields.read(
+                tree,
+                fields -> new SectionTerms(
+                        Set.copyOf(fields.list("writers", item -> new Role((String) item))),
+                        Set.copyOf(fields.list("readers", item -> new Role((String) item))),
+                        fields.value("policy", PolicyText::parse)));
     }
 }

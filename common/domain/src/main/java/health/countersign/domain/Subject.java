@@ -13,13 +13,12 @@ public record Subject(ChangeId change, CardId card, Section section, Organizatio
     }
 
     static Subject of(Object tree) {
-        Fields fields = Fields.of(tree);
-        Subject subject = new Subject(
-                fields.value("change", ChangeId::new),
-                fields.value("card", CardId::new),
-                fields.value("section", Section::of),
-                fields.value("author", OrganizationId::new));
-        fields.end();
-        return subject;
+        return Fields.read(
+                tree,
+                fields -> new Subject(
+                        fields.value("change", ChangeId::new),
+                        fields.value("card", CardId::new),
+                        fields.value("section", Section::of),
+                        fields.value("author", OrganizationId::new)));
     }
 }

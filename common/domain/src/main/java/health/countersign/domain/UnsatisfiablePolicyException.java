@@ -2,8 +2,6 @@ package health.countersign.domain;
 
 /** A policy that, for some author or some parties, nobody could satisfy, or somebody without a reader's approval. */
 public final class UnsatisfiablePolicyException extends IllegalArgumentException {
-    private static final long serialVersionUID = 1L;
-
     public UnsatisfiablePolicyException(String part) {
         super("nobody can satisfy '" + part + "'");
     }

@@ -2,8 +2,6 @@ package health.countersign.fhir;
 
 /** A patch that is not applied, and why; the message repeats no value of the patch or the resource. */
 public final class PatchException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final boolean malformed;
 
     private PatchException(boolean malformed, String message) {

@@ -18,8 +18,6 @@ public final class XmlResource {
 
     /** The text is no resource in XML. */
     public static final class MalformedXmlException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         private final int line;
         private final int column;
 
@@ -69,8 +67,6 @@ public final class XmlResource {
     }
 
     private static final class UnknownElementException extends DataFormatException {
-        private static final long serialVersionUID = 1L;
-
         UnknownElementException(String name) {
             super(name + " is not an element of FHIR R4 here");
         }

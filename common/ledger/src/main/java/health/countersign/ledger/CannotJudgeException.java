@@ -2,8 +2,6 @@ package health.countersign.ledger;
 
 /** This program cannot say what a transaction means; its lane must not go on without it. */
 public final class CannotJudgeException extends IllegalStateException {
-    private static final long serialVersionUID = 1L;
-
     private final boolean early;
 
     private CannotJudgeException(LedgerViolation reason) {

@@ -2,8 +2,6 @@ package health.countersign.ledger;
 
 /** A transaction that the ledger does not take, with the class of the error and a sentence. */
 public final class InvalidTransactionException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final BigchainDbError error;
 
     public InvalidTransactionException(BigchainDbError error, String sentence) {

@@ -2,8 +2,6 @@ package health.countersign.ledger;
 
 /** A fulfillment that is not the one canonical encoding of a fulfillment within our limits. */
 public final class MalformedFulfillmentException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final boolean endless;
 
     MalformedFulfillmentException(String sentence) {

@@ -1,12 +1,11 @@
 package health.countersign.ledger;
 
 import health.countersign.domain.PublicKey;
+import health.countersign.domain.Sha256;
 import health.countersign.domain.Signature;
 import health.countersign.domain.SignatureVerifier;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
 /**
  * Remembers an organization's own latest verdicts, so that what it verified when it reviewed, it need not verify again
@@ -14,7 +13,7 @@ import java.util.HexFormat;
  */
 public final class RememberingVerifier implements SignatureVerifier {
     private final SignatureVerifier verifier;
-    private final Bounded<String, Boolean> verdicts;
+    private final Bounded<ByteBuffer, Boolean> verdicts;
 
     /** Remembers so many verdicts, at about 150 bytes each. */
     public RememberingVerifier(SignatureVerifier verifier, int most) {
@@ -32,15 +31,8 @@ public final class RememberingVerifier implements SignatureVerifier {
         verdicts.put(digest(key, message, signature), true);
     }
 
-    private static String digest(PublicKey key, byte[] message, Signature signature) {
-        try {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            sha256.update(key.base64().getBytes(StandardCharsets.US_ASCII));
-            sha256.update(signature.base64().getBytes(StandardCharsets.US_ASCII));
-            sha256.update(message);
-            return HexFormat.of().formatHex(sha256.digest());
-        } catch (NoSuchAlgorithmException incomplete) {
-            throw new IllegalStateException("this Java has no SHA-256", incomplete);
-        }
+    private static ByteBuffer digest(PublicKey key, byte[] message, Signature signature) {
+        return ByteBuffer.wrap(
+                Sha256.of((key.base64() + signature.base64()).getBytes(StandardCharsets.US_ASCII), message));
     }
 }

@@ -12,18 +12,12 @@ import java.util.regex.Pattern;
  * From JSON to a transaction, in BigchainDB 2.2.2's order: id, schema, forbidden keys, fulfillments, outputs. Where the
  * ledger would break on what it is given (a number beyond int64 halts a chain for good), it is refused here.
  */
-final class TransactionReader {
+record TransactionReader(Object tree) {
     /** The largest transaction that a node is given, canonical. */
     static final int MAX_BYTES = 512 * 1024;
 
     static final JsonLimits LIMITS = JsonLimits.ofBytes(2 * MAX_BYTES);
     private static final Pattern HEX = Pattern.compile("([0-9a-fA-F]{2})*");
-
-    private final Object tree;
-
-    TransactionReader(Object tree) {
-        this.tree = tree;
-    }
 
     Transaction read() {
         if (!(tree instanceof Map<?, ?> map)) {

@@ -7,7 +7,7 @@ import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.ConsortiumFolder;
 import health.countersign.app.consortium.LaneOpening;
 import health.countersign.app.consortium.OrganizationFolder;
-import health.countersign.app.consortium.PostgresBackbone;
+import health.countersign.app.consortium.PostgresViews;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.domain.OrganizationId;
@@ -63,16 +63,15 @@ final class ContainerConsortium implements AutoCloseable {
     }
 
     private void begin() throws Exception {
-        PostgresBackbone backbone = new PostgresBackbone(
-                new Backbone.Plain(
+        Backbone backbone = Backbone.plain(
                         List.of("kafka:19092"),
-                        List.of(new LedgerAddress(URI.create("http://ledger:9984"), URI.create("ws://ledger:9985")))),
-                "jdbc:postgresql://postgres:5432");
+                        List.of(new LedgerAddress(URI.create("http://ledger:9984"), URI.create("ws://ledger:9985"))))
+                .onPostgres("jdbc:postgresql://postgres:5432");
         folder.write(
                 backbone,
                 ProgramPorts.from(ProgramPorts.USUAL).servicesAt("http://{organization}:" + ProgramContainer.API));
         Path script = files.directory().resolve("postgres.sql");
-        backbone.writeScript(folder, script);
+        PostgresViews.writeScript(folder, script);
         postgres.withEnv("POSTGRES_PASSWORD", "only-for-this-test")
                 .withCopyFileToContainer(
                         MountableFile.forHostPath(script, 0444), "/docker-entrypoint-initdb.d/views.sql")

@@ -2,8 +2,6 @@ package health.countersign.embedded;
 
 /** A part of one machine could not start; the message says what the operator can do about it. */
 public final class EmbeddedStartException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     public EmbeddedStartException(String message) {
         super(message);
     }

@@ -10,22 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Runs one seed after the other, several on one consortium, and notes each in a journal. */
-final class Campaign {
-    private final World.Base base;
-    private final Path directory;
-    private final RunSettings settings;
-    private final int runsPerConsortium;
-    private final Consumer<String> tell;
-
-    /** @param directory where the journal, the evidence of each run and the consortiums are */
-    Campaign(World.Base base, Path directory, RunSettings settings, int runsPerConsortium, Consumer<String> tell) {
-        this.base = base;
-        this.directory = directory;
-        this.settings = settings;
-        this.runsPerConsortium = runsPerConsortium;
-        this.tell = tell;
-    }
+/**
+ * Runs one seed after the other, several on one consortium, and notes each in a journal.
+ *
+ * @param directory where the journal, the evidence of each run and the consortiums are
+ */
+record Campaign(World.Base base, Path directory, RunSettings settings, int runsPerConsortium, Consumer<String> tell) {
 
     /** Runs what the journal does not hold yet; gives the results of this time. */
     List<RunResult> run(List<Long> seeds) throws IOException, InterruptedException {

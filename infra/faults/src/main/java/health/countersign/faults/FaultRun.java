@@ -4,13 +4,13 @@ import health.countersign.app.attack.Cast;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.domain.OrganizationId;
 import health.countersign.faults.evidence.EvidenceCollector;
-import health.countersign.faults.evidence.EvidenceFolder;
 import health.countersign.faults.judge.Judge;
 import health.countersign.faults.judge.SignatureJudge;
 import health.countersign.faults.judge.Violation;
 import health.countersign.faults.load.Amender;
 import health.countersign.faults.load.Driver;
 import health.countersign.faults.load.Replicas;
+import health.countersign.faults.load.StandingCards;
 import health.countersign.faults.load.Submission;
 import health.countersign.faults.load.Subscriber;
 import health.countersign.faults.load.Wishes;
@@ -18,6 +18,7 @@ import health.countersign.faults.plan.FaultPlan;
 import health.countersign.faults.plan.Loss;
 import health.countersign.faults.plan.PlannedFault;
 import health.countersign.faults.world.Injector;
+import health.countersign.faults.world.LossInjector;
 import health.countersign.faults.world.World;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
@@ -34,17 +36,19 @@ import java.util.stream.Collectors;
 /** One seed: changes are sent while faults and amendments happen; then all is mended, comes to rest and is judged. */
 final class FaultRun {
     private final World world;
+    private final List<OrganizationId> medical;
     private final FaultPlan plan;
     private final RunSettings settings;
     private final Consumer<String> tell;
 
     FaultRun(World world, long seed, RunSettings settings, Consumer<String> tell) {
         this.world = world;
+        this.medical = new Cast(world.folder().consortium().document()).medical();
         this.plan = FaultPlan.of(
                 seed,
                 settings.changes(),
-                both(world.possibleFaults(), settings.faults()),
-                both(world.possibleLosses(), settings.losses()));
+                both(world.shared().kinds(), settings.faults()),
+                both(world.shared().losses(), settings.losses()));
         this.settings = settings;
         this.tell = tell;
     }
@@ -62,12 +66,8 @@ final class FaultRun {
         long begun = System.nanoTime();
         try (Replicas replicas = new Replicas(world)) {
             List<Subscriber> subscribers = subscribe(replicas);
-            EvidenceCollector collector = new EvidenceCollector(world, new EvidenceFolder(evidence));
-            Wishes wishes = new Wishes(
-                    world.vertx(),
-                    replicas,
-                    Cast.of(world.folder().consortium().document()).medical(),
-                    tell);
+            EvidenceCollector collector = new EvidenceCollector(world, evidence);
+            Wishes wishes = new Wishes(world.vertx(), replicas, medical, tell);
             List<Submission> submissions = new ArrayList<>(drive(replicas, wishes));
             wishes.awaitReceipts();
             boolean rest = comesToRest(replicas, submissions, subscribers);
@@ -76,16 +76,14 @@ final class FaultRun {
                 if (losses.peek() == Loss.LOSE_KAFKA) {
                     collector.outcomesBeforeLoss();
                 }
-                submissions.addAll(
-                        new LossRun(world, replicas, plan.seed(), tell).run(losses.remove(), cards(submissions)));
+                submissions.addAll(lose(replicas, losses.remove(), cards(submissions)));
                 rest = comesToRest(replicas, submissions, subscribers);
             }
             subscribers.forEach(Subscriber::close);
             wishes.awaitReceipts();
             collector.sights(replicas, wishes.written());
             write(collector, replicas, submissions, subscribers);
-            List<Violation> violations = new ArrayList<>(Judge.judge(evidence));
-            violations.addAll(SignatureJudge.judge(evidence));
+            List<Violation> violations = judge(evidence);
             if (!rest) {
                 violations.add(new Violation("I10", "it did not come to rest after all faults were mended"));
             }
@@ -93,17 +91,22 @@ final class FaultRun {
         }
     }
 
+    static List<Violation> judge(Path evidence) throws IOException, InterruptedException {
+        List<Violation> violations = new ArrayList<>(Judge.judge(evidence));
+        violations.addAll(SignatureJudge.judge(evidence));
+        return violations;
+    }
+
     private List<Subscriber> subscribe(Replicas replicas) {
         List<URI> notifications = world.programs().of(ProgramKind.NOTIFICATION).stream()
                 .map(running -> running.api())
                 .toList();
-        List<OrganizationId> entitled =
-                Cast.of(world.folder().consortium().document()).medical(); // all changes are theirs
+        List<OrganizationId> entitled = medical; // all changes are theirs
         List<Subscriber> subscribers = new ArrayList<>();
         for (int n = 0; n < notifications.size(); n++) {
             OrganizationId organization = entitled.get(n % entitled.size());
             List<URI> inTurn = new ArrayList<>(notifications);
-            java.util.Collections.rotate(inTurn, n);
+            Collections.rotate(inTurn, n);
             subscribers.add(Subscriber.follow(world.vertx(), organization, inTurn, () -> replicas.token(organization)));
         }
         return subscribers;
@@ -111,15 +114,14 @@ final class FaultRun {
 
     private List<Submission> drive(Replicas replicas, Wishes wishes) {
         Deque<PlannedFault> coming = new ArrayDeque<>(plan.faults());
-        Cast cast = Cast.of(world.folder().consortium().document());
+
         List<Submission> submissions;
-        OrganizationId renewed =
-                cast.medical().get(Math.floorMod(plan.seed(), cast.medical().size()));
+        OrganizationId renewed = medical.get(Math.floorMod(plan.seed(), medical.size()));
         try (Injector injector = new Injector(world, plan.seed(), tell);
                 wishes;
                 Amender amender = new Amender(world, replicas, renewed, plan.seed(), tell)) {
             wishes.begin();
-            Driver driver = new Driver(world.vertx(), replicas, cast.medical(), plan.seed(), sent -> {
+            Driver driver = new Driver(world.vertx(), replicas, medical, plan.seed(), sent -> {
                 Future<Void> begun = Future.succeededFuture();
                 while (!coming.isEmpty() && coming.peek().at() <= sent) {
                     begun = injector.inject(coming.remove());
@@ -136,11 +138,20 @@ final class FaultRun {
                                     .count()));
         }
         List<Submission> all = new ArrayList<>(submissions);
-        all.addAll(
-                new Driver(world.vertx(), replicas, cast.medical(), plan.seed() + 1, sent -> Future.succeededFuture())
-                        .run(settings.cards() / 4 + 1, settings.cards())
-                        .await());
+        all.addAll(new Driver(world.vertx(), replicas, medical, plan.seed() + 1, sent -> Future.succeededFuture())
+                .run(settings.cards() / 4 + 1, settings.cards())
+                .await());
         return all;
+    }
+
+    /** Something is lost for good while nothing is under way; gives what was sent meanwhile and since. */
+    private List<Submission> lose(Replicas replicas, Loss loss, Set<String> cards) {
+        tell.accept(loss.name());
+        StandingCards standing = StandingCards.read(world.vertx(), replicas, medical, cards);
+        new LossInjector(world, standing, tell).bringAbout(loss, Math.floorMod(plan.seed(), Short.MAX_VALUE));
+        tell.accept("all serve again, and go on with %d cards".formatted(cards.size()));
+        standing.goOn(loss);
+        return standing.submissions();
     }
 
     private boolean comesToRest(Replicas replicas, List<Submission> submissions, List<Subscriber> subscribers) {

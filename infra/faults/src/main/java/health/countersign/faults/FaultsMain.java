@@ -1,15 +1,12 @@
 package health.countersign.faults;
 
 import health.countersign.app.console.LogFile;
-import health.countersign.faults.judge.Judge;
-import health.countersign.faults.judge.SignatureJudge;
 import health.countersign.faults.judge.Violation;
 import health.countersign.faults.plan.FaultKind;
 import health.countersign.faults.plan.Loss;
 import health.countersign.faults.world.World;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -115,13 +112,11 @@ public final class FaultsMain implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         LogFile.quiet(false);
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = new PrintWriter(spec.commandLine().getOut(), true);
         if (evidence != null) {
-            List<Violation> violations = new ArrayList<>(Judge.judge(evidence));
-            violations.addAll(SignatureJudge.judge(evidence));
+            List<Violation> violations = FaultRun.judge(evidence);
             violations.forEach(violation -> out.println(violation.line()));
             out.printf("%d violations%n", violations.size());
-            out.flush();
             return violations.isEmpty() ? 0 : 1;
         }
         List<Long> seeds = LongStream.range(from, from + runs).boxed().toList();
@@ -130,15 +125,11 @@ public final class FaultsMain implements Callable<Integer> {
                         directory,
                         new RunSettings(changes, cards, faults, losses),
                         together,
-                        line -> {
-                            out.println(line);
-                            out.flush();
-                        })
+                        out::println)
                 .run(seeds);
         long violations =
                 results.stream().mapToLong(result -> result.violations().size()).sum();
         out.printf("%d runs, %d violations%n", results.size(), violations);
-        out.flush();
         return violations == 0 ? 0 : 1;
     }
 }

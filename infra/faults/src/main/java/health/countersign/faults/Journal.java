@@ -14,14 +14,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** The runs of a campaign so far, one object of JSON in a line each; a run that was broken off is not there. */
-final class Journal {
+record Journal(Path file) {
     private static final ObjectMapper JSON = new ObjectMapper();
-
-    private final Path file;
-
-    Journal(Path file) {
-        this.file = file;
-    }
 
     /** Seeds that were run and judged. */
     Set<Long> seeds() throws IOException {

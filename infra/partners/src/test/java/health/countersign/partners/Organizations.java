@@ -12,7 +12,7 @@ import health.countersign.app.consortium.OrganizationFolder;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.Scopes;
 import health.countersign.app.laptop.FirstAmendment;
-import health.countersign.app.laptop.FreeProgramPorts;
+import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.billing.BillingRules;
 import health.countersign.domain.OrganizationId;
 import health.countersign.embedded.broker.BrokerSettings;
@@ -75,12 +75,12 @@ final class Organizations implements AutoCloseable {
 
     private void start() throws IOException {
         List<Integer> ports = FreePorts.take(3);
-        Backbone backbone = new Backbone.Plain(
+        Backbone backbone = Backbone.plain(
                 List.of("127.0.0.1:" + ports.get(0)),
                 List.of(new LedgerAddress(
                         URI.create("http://127.0.0.1:" + ports.get(1)), URI.create("ws://127.0.0.1:" + ports.get(2)))));
         ConsortiumFolder folder = ConsortiumFolder.make(files, Agreement.laptop());
-        folder.write(backbone, new FreeProgramPorts());
+        folder.write(backbone, LaptopPorts.anyFree());
         broker = EmbeddedBroker.start(BrokerSettings.in(files.kafka()).withPort(ports.get(0)));
         LedgerSettings node = new LedgerSettings(files.ledger(), ports.get(1), ports.get(2));
         ledger = EmbeddedLedgerNode.start(vertx, node, Ed25519.preferred()).await();

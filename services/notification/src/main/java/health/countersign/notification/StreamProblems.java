@@ -14,12 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Why a subscription cannot begin. */
-final class StreamProblems {
-    private final CursorCodec cursors;
-
-    StreamProblems(CursorCodec cursors) {
-        this.cursors = cursors;
-    }
+record StreamProblems(CursorCodec cursors) {
 
     /** @param progress where the subscriber wanted to begin */
     Problem of(Throwable failure, OrganizationId subscriber, Progress progress) {

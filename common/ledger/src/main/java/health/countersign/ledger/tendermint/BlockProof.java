@@ -14,13 +14,12 @@ import java.util.Map;
 public record BlockProof(BlockHeader header, BlockHeader next, Commit commit) {
     /** Reads a proof strictly; whether it holds {@link ChainJudge} tells. */
     public static BlockProof of(Object tree) {
-        Fields fields = Fields.of(tree);
-        BlockProof proof = new BlockProof(
-                fields.object("header", BlockHeader::of),
-                fields.object("next", BlockHeader::of),
-                fields.object("commit", Commit::of));
-        fields.end();
-        return proof;
+        return Fields.read(
+                tree,
+                fields -> new BlockProof(
+                        fields.object("header", BlockHeader::of),
+                        fields.object("next", BlockHeader::of),
+                        fields.object("commit", Commit::of)));
     }
 
     /** The proof as it stands in a pack. */

@@ -60,16 +60,15 @@ public record TransactionProof(
 
     /** Reads a proof strictly; whether it holds {@link ChainJudge} tells. */
     public static TransactionProof of(Object tree) {
-        Fields fields = Fields.of(tree);
-        TransactionProof proof = new TransactionProof(
-                fields.integer("block"),
-                fields.integer("index"),
-                fields.string("transaction"),
-                fields.list("data", hex -> new Digest((String) hex)),
-                fields.object("result", Result::of),
-                fields.list("results", hex -> new Digest((String) hex)));
-        fields.end();
-        return proof;
+        return Fields.read(
+                tree,
+                fields -> new TransactionProof(
+                        fields.integer("block"),
+                        fields.integer("index"),
+                        fields.string("transaction"),
+                        fields.list("data", hex -> new Digest((String) hex)),
+                        fields.object("result", Result::of),
+                        fields.list("results", hex -> new Digest((String) hex))));
     }
 
     /** The proof as it stands in a pack. */

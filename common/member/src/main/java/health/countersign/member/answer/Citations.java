@@ -15,12 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks citations against what the ledger, or the log before the change, commits to. */
-final class Citations {
-    private final Session session;
-
-    Citations(Session session) {
-        this.session = session;
-    }
+record Citations(Session session) {
 
     /** What the citations of a change truly show. */
     record Checked(List<CitedEntry> entries, List<Finding> findings) {}

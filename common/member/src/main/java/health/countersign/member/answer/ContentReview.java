@@ -25,18 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What a reader checks beyond the header: that the content is bound to it, and the organization's own rules. */
-final class ContentReview {
-    private final MemberIdentity self;
-    private final RuleBook rules;
-    private final Session session;
-    private final ParsedEntries resources;
-
-    ContentReview(MemberIdentity self, RuleBook rules, Session session, ParsedEntries resources) {
-        this.self = self;
-        this.rules = rules;
-        this.session = session;
-        this.resources = resources;
-    }
+record ContentReview(MemberIdentity self, RuleBook rules, Session session, ParsedEntries resources) {
 
     ReviewVerdict review(Header header, Opened opened) {
         List<Finding> findings = new ArrayList<>(sections(header, opened));

@@ -30,16 +30,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** What everybody can check, reader or not, against what is committed and what stands in the log before. */
-final class HeaderReview {
+record HeaderReview(Rules rules, Session session) {
     private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(10);
-
-    private final Rules rules;
-    private final Session session;
-
-    HeaderReview(Rules rules, Session session) {
-        this.rules = rules;
-        this.session = session;
-    }
 
     /**
      * Reasons to refuse, none if the header stands.

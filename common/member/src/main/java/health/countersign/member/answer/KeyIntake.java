@@ -21,14 +21,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Takes the keys that a proposal brings to this organization. */
-final class KeyIntake {
-    private final MemberIdentity self;
-    private final Session session;
-
-    KeyIntake(MemberIdentity self, Session session) {
-        this.self = self;
-        this.session = session;
-    }
+record KeyIntake(MemberIdentity self, Session session) {
 
     /** Keeps the keys that the change gives its section; reasons to refuse if they cannot be used. */
     List<Finding> take(ProposalSubmitted submitted) {

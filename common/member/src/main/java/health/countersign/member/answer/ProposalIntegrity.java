@@ -21,14 +21,8 @@ import java.util.stream.Collectors;
  * others while
  * the change keeps its id: such a record is never answered, for the answer would meet the honest one.
  */
-final class ProposalIntegrity {
+record ProposalIntegrity(MemberIdentity self) {
     private record Place(OrganizationId reader, Wrap.Purpose purpose) {}
-
-    private final MemberIdentity self;
-
-    ProposalIntegrity(MemberIdentity self) {
-        this.self = self;
-    }
 
     /** Why this is not what its author sent; a code. */
     Optional<String> violation(ProposalSubmitted submitted, int lane) {

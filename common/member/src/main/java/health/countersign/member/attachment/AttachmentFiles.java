@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -29,6 +28,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.commons.io.function.IOFunction;
+import org.apache.commons.io.function.IORunnable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,14 +40,13 @@ public final class AttachmentFiles {
 
     private static final int THREADS = 4;
     private static final long LONGEST_MINUTES = 30;
-    private static final SecureRandom RANDOM = new SecureRandom();
     private static final Logger LOG = LoggerFactory.getLogger(AttachmentFiles.class);
 
     private final StoreExecutor work;
     private final InstantSource clock;
     private final Optional<FileStore> store;
     private final WorkerExecutor workers;
-    private final Bytes secret = newKey();
+    private final Bytes secret = Bytes.random(FileCipher.KEY);
 
     /** @param settings without them this organization keeps no files */
     public AttachmentFiles(
@@ -55,11 +55,6 @@ public final class AttachmentFiles {
         this.clock = clock;
         this.store = settings.map(FileStore::open);
         this.workers = vertx.createSharedWorkerExecutor("attachments", THREADS, LONGEST_MINUTES, TimeUnit.MINUTES);
-    }
-
-    /** What a step with the store may do. */
-    private interface Step {
-        void run() throws IOException;
     }
 
     /** Whether this organization has somewhere to keep files; if not, none can come in. */
@@ -74,7 +69,7 @@ public final class AttachmentFiles {
 
     /** Keeps what a paused stream brings, for a day unless an entry names it. */
     public Future<Attachment> keep(ReadStream<Buffer> plain) {
-        return keep(newKey(), taker -> Pieces.read(plain, Attachment.MAX_BYTES, taker));
+        return keep(Bytes.random(FileCipher.KEY), taker -> Pieces.read(plain, Attachment.MAX_BYTES, taker));
     }
 
     /** The same for bytes of a request; if that comes again, so does the attachment, and no second file is kept. */
@@ -151,16 +146,11 @@ public final class AttachmentFiles {
         return read(file, taker, bytes -> bytes.readNBytes(FileCipher.PIECE));
     }
 
-    /** Reads a piece; none at the end. */
-    private interface Next {
-        byte[] of(InputStream file) throws IOException;
-    }
-
-    private Future<Void> read(Digest name, Function<byte[], Future<Void>> taker, Next next) {
+    private Future<Void> read(Digest name, Function<byte[], Future<Void>> taker, IOFunction<InputStream, byte[]> next) {
         return call(() -> store.orElseThrow().read(name))
                 .recover(failure -> unreadable(name, failure))
                 .compose(file -> pass(
-                                () -> call(() -> next.of(file)).recover(failure -> unreadable(name, failure)), taker)
+                                () -> call(() -> next.apply(file)).recover(failure -> unreadable(name, failure)), taker)
                         .eventually(() -> run(file::close)));
     }
 
@@ -190,10 +180,7 @@ public final class AttachmentFiles {
     }
 
     private Future<Void> fetchAgain(Digest file) {
-        return work.write(session -> {
-            new Attachments(session).lost(file);
-            return null;
-        });
+        return work.change(session -> new Attachments(session).lost(file));
     }
 
     /** Deletes the files that are due and that no entry names. */
@@ -206,10 +193,7 @@ public final class AttachmentFiles {
                                         store.get().delete(file);
                                     }
                                 })
-                                .compose(v -> work.write(session -> {
-                                    due.forEach(new LooseFiles(session)::deleted);
-                                    return null;
-                                })));
+                                .compose(v -> work.change(session -> due.forEach(new LooseFiles(session)::deleted))));
     }
 
     public void close() {
@@ -225,7 +209,7 @@ public final class AttachmentFiles {
                 .exception());
     }
 
-    private Future<Void> run(Step step) {
+    private Future<Void> run(IORunnable step) {
         return call(() -> {
             step.run();
             return null;
@@ -234,11 +218,5 @@ public final class AttachmentFiles {
 
     private <T> Future<T> call(Callable<T> step) {
         return workers.executeBlocking(step, false);
-    }
-
-    private static Bytes newKey() {
-        byte[] key = new byte[FileCipher.KEY];
-        RANDOM.nextBytes(key);
-        return Bytes.of(key);
     }
 }

@@ -186,19 +186,14 @@ public final class AttachmentHandler {
                 .addKeyValue("change", row.change())
                 .addKeyValue("failure", OutboundClient.shortened(String.valueOf(failure.getMessage())))
                 .log("failed to fetch the file of an attachment; retrying later");
-        return work.write(session -> {
-            new Attachments(session)
-                    .postpone(row, tools.clock().instant().plusSeconds(1L << Math.min(row.tries(), MOST_DOUBLINGS)));
-            return null;
-        });
+        return work.change(session -> new Attachments(session)
+                .postpone(row, tools.clock().instant().plusSeconds(1L << Math.min(row.tries(), MOST_DOUBLINGS))));
     }
 
     private void sweep() {
         if (self.epoch().allows(Form.ATTACHMENTS)) {
-            work.writePatiently(session -> {
-                        new Attachments(session).release(tools.clock().instant().minus(AFTER_DEADLINE));
-                        return null;
-                    })
+            work.changePatiently(session -> new Attachments(session)
+                            .release(tools.clock().instant().minus(AFTER_DEADLINE)))
                     .compose(v -> tools.files().sweep())
                     .onFailure(AttachmentHandler::failed);
         }

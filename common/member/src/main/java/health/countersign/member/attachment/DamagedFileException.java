@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Bytes that are not those of the file. */
 final class DamagedFileException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     DamagedFileException() {
         super("the bytes are not those of the file");
     }

@@ -14,15 +14,9 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /** Files in a directory, below the first two digits of their names. Several processes can share it. */
-final class DirectoryStore implements FileStore {
+record DirectoryStore(Path directory) implements FileStore {
     /** Nobody writes a file for so long: its process was killed. */
     private static final Duration ABANDONED = Duration.ofDays(1);
-
-    private final Path directory;
-
-    DirectoryStore(Path directory) {
-        this.directory = directory;
-    }
 
     @Override
     public Path scratch() throws IOException {

@@ -14,15 +14,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** What it means for this organization that committed changes name it as a reader by consent, or no longer do. */
-public final class ConsentReading {
-
-    private final MemberIdentity self;
-    private final Session session;
-
-    public ConsentReading(MemberIdentity self, Session session) {
-        this.self = self;
-        this.session = session;
-    }
+public record ConsentReading(MemberIdentity self, Session session) {
 
     /** A change is committed, and its content is on the card if it has come. */
     public void commit(Proposal change, Instant now) {

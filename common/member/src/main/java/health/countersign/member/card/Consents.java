@@ -36,19 +36,9 @@ import java.util.stream.Stream;
  * Who may read a card by the Consents on it. A consent begins when it is committed, and ends as soon as that is
  * proposed.
  */
-public final class Consents {
+public record Consents(MemberIdentity self, Session session, CardId card) {
 
     private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(10);
-
-    private final MemberIdentity self;
-    private final Session session;
-    private final CardId card;
-
-    public Consents(MemberIdentity self, Session session, CardId card) {
-        this.self = self;
-        this.session = session;
-        this.card = card;
-    }
 
     /** Whom the card's Consents permit now, as this organization's authors see it; each with the change that does. */
     public Map<OrganizationId, ChangeId> permitted(Instant now) {

@@ -16,14 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Opens the contents of changes with the section keys of the store. */
-public final class ContentReader {
-    private final MemberIdentity self;
-    private final Session session;
-
-    public ContentReader(MemberIdentity self, Session session) {
-        this.self = self;
-        this.session = session;
-    }
+public record ContentReader(MemberIdentity self, Session session) {
 
     /** Reads the content of a change, as far as this organization may. */
     public ReadResult read(Header header, Optional<Bytes> ciphertext) {

@@ -20,14 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Brings the content of committed changes onto the card, whenever it is there. */
-public final class EntryFill {
-    private final MemberIdentity self;
-    private final Session session;
-
-    public EntryFill(MemberIdentity self, Session session) {
-        this.self = self;
-        this.session = session;
-    }
+public record EntryFill(MemberIdentity self, Session session) {
 
     /** Makes those entries of a committed change the card's current ones that no later change has replaced. */
     public void fill(Proposal proposal) {

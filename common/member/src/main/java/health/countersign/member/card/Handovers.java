@@ -18,14 +18,7 @@ import health.countersign.member.store.proposal.Touches;
 import java.util.stream.Stream;
 
 /** What it means for this organization that a card gets other parties. */
-public final class Handovers {
-    private final MemberIdentity self;
-    private final Session session;
-
-    public Handovers(MemberIdentity self, Session session) {
-        this.self = self;
-        this.session = session;
-    }
+public record Handovers(MemberIdentity self, Session session) {
 
     /** Whether the card of a change was handed over, and has other parties than the change names. */
     public static boolean overtook(Session session, Header header) {

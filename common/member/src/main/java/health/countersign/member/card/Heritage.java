@@ -20,16 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Who may have which committed changes of a card: those that name it, and those that a handover or consent opened. */
-public final class Heritage {
-    private final MemberIdentity self;
-    private final Session session;
-    private final CardId card;
-
-    public Heritage(MemberIdentity self, Session session, CardId card) {
-        this.self = self;
-        this.session = session;
-        this.card = card;
-    }
+public record Heritage(MemberIdentity self, Session session, CardId card) {
 
     /** Whether a committed change is for an organization, if that reads its section. */
     public boolean reaches(Proposal change, OrganizationId organization) {

@@ -52,22 +52,20 @@ public record Introduction(OrganizationId by, List<Contact> contacts, Signature 
     }
 
     static Introduction of(Object tree) {
-        Fields fields = Fields.of(tree);
-        Introduction introduction = new Introduction(
-                fields.value("by", OrganizationId::new),
-                fields.list("contacts", Introduction::contact),
-                fields.value("signature", Signature::new));
-        fields.end();
-        return introduction;
+        return Fields.read(
+                tree,
+                fields -> new Introduction(
+                        fields.value("by", OrganizationId::new),
+                        fields.list("contacts", Introduction::contact),
+                        fields.value("signature", Signature::new)));
     }
 
     private static Contact contact(Object tree) {
-        Fields fields = Fields.of(tree);
-        Contact contact = new Contact(
-                fields.value("organization", OrganizationId::new),
-                fields.string("service"),
-                fields.string("tokenKeys"));
-        fields.end();
-        return contact;
+        return Fields.read(
+                tree,
+                fields -> new Contact(
+                        fields.value("organization", OrganizationId::new),
+                        fields.string("service"),
+                        fields.string("tokenKeys")));
     }
 }

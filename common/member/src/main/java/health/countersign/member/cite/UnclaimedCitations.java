@@ -18,21 +18,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Finds citations that somebody got for a claim and never claimed: perhaps it was only curious. */
-public final class UnclaimedCitations {
+public record UnclaimedCitations(OrganizationId self, Session session) {
     /** How long a claim may take. */
     private static final Duration PATIENCE = Duration.ofDays(30);
     /** The log's clock and ours may differ. */
     private static final Duration SLACK = Duration.ofMinutes(10);
 
     private static final int AT_ONCE = 1_000;
-
-    private final OrganizationId self;
-    private final Session session;
-
-    public UnclaimedCitations(OrganizationId self, Session session) {
-        this.self = self;
-        this.session = session;
-    }
 
     /** The first ones after this number of the record, of other organizations. */
     public List<Recorded> find(long after, Instant now, int limit) {

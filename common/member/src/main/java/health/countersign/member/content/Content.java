@@ -10,7 +10,6 @@ import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
 import health.countersign.member.review.resource.FhirJson;
-import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -75,13 +74,12 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
         }
 
         private static Entry of(Object tree) {
-            Fields fields = Fields.of(tree);
-            Entry entry = new Entry(
-                    fields.value("type", Entry::storable),
-                    fields.value("id", Entry::storable),
-                    fields.value("body", Bytes::ofBase64));
-            fields.end();
-            return entry;
+            return Fields.read(
+                    tree,
+                    fields -> new Entry(
+                            fields.value("type", Entry::storable),
+                            fields.value("id", Entry::storable),
+                            fields.value("body", Bytes::ofBase64)));
         }
 
         /** Rules judge names, but what was agreed without us must still fit a table and its indexes. */
@@ -95,9 +93,7 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
 
     /** A content with a fresh seed. */
     public static Content of(String reason, List<Entry> entries, Set<String> facts, List<Citation> citations) {
-        byte[] seed = new byte[SEED];
-        new SecureRandom().nextBytes(seed);
-        return new Content(Bytes.of(seed), reason, entries, List.copyOf(facts), citations);
+        return new Content(Bytes.random(SEED), reason, entries, List.copyOf(facts), citations);
     }
 
     /** Everything that the change touches under the section's index key: its entries, then its facts. */

@@ -5,8 +5,6 @@ import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Header;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.Optional;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -15,6 +13,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
+import org.bouncycastle.util.Arrays;
 
 /**
  * Hides a content: AES-256-GCM under a key and IV that HKDF-SHA256 (RFC 5869) derives from the section key and a fresh
@@ -34,18 +33,14 @@ public final class ContentCipher {
 
     /** Encrypts under a salt that has never been used with this key. */
     public static Bytes encrypt(byte[] sectionKey, Header header, byte[] plain) {
-        byte[] salt = new byte[SALT];
-        new SecureRandom().nextBytes(salt);
-        return encrypt(sectionKey, header, plain, salt);
+        return encrypt(sectionKey, header, plain, Bytes.random(SALT).array());
     }
 
     static Bytes encrypt(byte[] sectionKey, Header header, byte[] plain, byte[] salt) {
         try {
             byte[] sealed =
                     cipher(Cipher.ENCRYPT_MODE, sectionKey, salt, header).doFinal(plain);
-            byte[] blob = Arrays.copyOf(salt, SALT + sealed.length);
-            System.arraycopy(sealed, 0, blob, SALT, sealed.length);
-            return Bytes.of(blob);
+            return Bytes.of(Arrays.concatenate(salt, sealed));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has AES-GCM", e);
         }

@@ -51,20 +51,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** What people have their organization sign about erasures: a proposal, and the answer to one. */
-public final class ErasureWords {
+public record ErasureWords(MemberIdentity self, Session session) {
 
     private static final Bytes NOTHING = Bytes.of(new byte[0]);
 
     /** People decide, so it is nearly as long as it can be. */
     private static final Duration DEADLINE = Header.LONGEST_DEADLINE.minusHours(1);
-
-    private final MemberIdentity self;
-    private final Session session;
-
-    public ErasureWords(MemberIdentity self, Session session) {
-        this.self = self;
-        this.session = session;
-    }
 
     /**
      * Signs an erasure and keeps it, to be sent.

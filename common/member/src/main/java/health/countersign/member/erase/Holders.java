@@ -19,15 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Who holds something of a card, and what this organization does as one of them. */
-public final class Holders {
-
-    private final MemberIdentity self;
-    private final Session session;
-
-    public Holders(MemberIdentity self, Session session) {
-        this.self = self;
-        this.session = session;
-    }
+public record Holders(MemberIdentity self, Session session) {
 
     /** The members that were parties or readers of a card, and read one of these sections, but are no parties now. */
     List<OrganizationId> others(CardId card, Parties parties, Set<Section> sections) {

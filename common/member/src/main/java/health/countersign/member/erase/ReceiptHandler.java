@@ -64,12 +64,11 @@ public final class ReceiptHandler {
 
     /** Keeps a receipt from the log, if it is its organization's. */
     public Future<Void> hear(ErasureReceipt receipt) {
-        return work.write(session -> {
+        return work.change(session -> {
             self.recall(session);
             if (receipt.verifies(self.epoch(), self.signatures())) {
                 new Erasures(session).add(receipt);
             }
-            return null;
         });
     }
 

@@ -24,20 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Tells those who did not wait for the outcome of their change ({@code Prefer: respond-async}) what became of it. */
-final class AsyncApi {
+record AsyncApi(StoreExecutor work, FhirRequests requests, FhirWriter writer, ReadRecorder recorder) {
     static final String PATH = "_async/";
-
-    private final StoreExecutor work;
-    private final FhirRequests requests;
-    private final FhirWriter writer;
-    private final ReadRecorder recorder;
-
-    AsyncApi(StoreExecutor work, FhirRequests requests, FhirWriter writer, ReadRecorder recorder) {
-        this.work = work;
-        this.requests = requests;
-        this.writer = writer;
-        this.recorder = recorder;
-    }
 
     void mount(Router router) {
         router.get("/fhir/" + PATH + ":change").handler(this::status);

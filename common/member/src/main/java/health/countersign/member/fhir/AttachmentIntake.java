@@ -36,21 +36,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Keeps the files of a request before it is planned, and leaves in its resources what names them. */
-final class AttachmentIntake {
+record AttachmentIntake(StoreExecutor work, AttachmentFiles files, Uploads uploads) {
     private static final Pattern FILE = Pattern.compile("[0-9a-f]{64}");
 
     /** No change holds a longer resource: it is put into base64 twice. */
     private static final int BEYOND_A_CHANGE = EventLog.MAX_RECORD_BYTES / 16 * 9;
-
-    private final StoreExecutor work;
-    private final AttachmentFiles files;
-    private final Uploads uploads;
-
-    AttachmentIntake(StoreExecutor work, AttachmentFiles files, Uploads uploads) {
-        this.work = work;
-        this.files = files;
-        this.uploads = uploads;
-    }
 
     /** @param answers of its Binaries, by their places; in the Bundle they look like reads, so that none is written */
     record Taken(BundleRequest bundle, Map<Integer, ObjectNode> answers) {}

@@ -20,19 +20,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the files that a caller may read as a Binary: those of entries, and what was sent for the next entry. */
-final class Binaries {
+record Binaries(Session session, Caller caller) {
     static final String TYPE = "Binary";
     static final String ANY_BYTES = "application/octet-stream";
 
     private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w.+-]{1,100}/[\\w.+-]{1,100}(;[ -~]{0,200})?");
-
-    private final Session session;
-    private final Caller caller;
-
-    Binaries(Session session, Caller caller) {
-        this.session = session;
-        this.caller = caller;
-    }
 
     /** @param cards whose entries name it; none while it is only uploaded */
     record Binary(Attachment attachment, String contentType, List<CardId> cards) {

@@ -30,23 +30,9 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /** The endpoints for files as streams: {@code POST /fhir/Binary}, and {@code GET} of what that or an entry names. */
-final class BinaryApi {
+record BinaryApi(
+        StoreExecutor work, FhirRequests requests, AttachmentFiles files, Uploads uploads, ReadRecorder recorder) {
     private static final String PATH = "/fhir/" + Binaries.TYPE;
-
-    private final StoreExecutor work;
-    private final FhirRequests requests;
-    private final AttachmentFiles files;
-    private final Uploads uploads;
-    private final ReadRecorder recorder;
-
-    BinaryApi(
-            StoreExecutor work, FhirRequests requests, AttachmentFiles files, Uploads uploads, ReadRecorder recorder) {
-        this.work = work;
-        this.requests = requests;
-        this.files = files;
-        this.uploads = uploads;
-        this.recorder = recorder;
-    }
 
     /** Whether the body of a request is the file itself; JSON may be a Binary resource. */
     static boolean isStream(HttpServerRequest request) {

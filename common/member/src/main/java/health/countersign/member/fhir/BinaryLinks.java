@@ -10,21 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Writes beside each {@code url} that names a Binary of this server what readers need to fetch and open it. */
-final class BinaryLinks {
-    private final String baseUrl;
-    private final Map<String, Binary> along;
-    private final Function<Digest, Optional<Binary>> known;
-
-    /**
-     * @param along the Binaries of the same Bundle, by their {@code fullUrl} and their ids there
-     * @param known empty if the link is to stay as it is
-     */
-    BinaryLinks(String baseUrl, Map<String, Binary> along, Function<Digest, Optional<Binary>> known) {
-        this.baseUrl = baseUrl;
-        this.along = along;
-        this.known = known;
-    }
+/**
+ * Writes beside each {@code url} that names a Binary of this server what readers need to fetch and open it.
+ *
+ * @param along the Binaries of the same Bundle, by their {@code fullUrl} and their ids there
+ * @param known empty if the link is to stay as it is
+ */
+record BinaryLinks(String baseUrl, Map<String, Binary> along, Function<Digest, Optional<Binary>> known) {
 
     JsonEdits edits(JsonNode resource) {
         JsonEdits edits = new JsonEdits();

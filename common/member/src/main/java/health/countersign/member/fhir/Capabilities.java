@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What FHIR clients can do here, as a CapabilityStatement: from the tables that answer them. */
-final class Capabilities {
+record Capabilities(MemberIdentity self, Validation validation) {
     private static final List<String> READING = List.of("read", "vread", "history-instance", "search-type");
 
     private static final List<String> WRITING = List.of("create", "update", "patch");
@@ -65,14 +65,6 @@ final class Capabilities {
 
     /** Every organization answers it, whichever sections it reads. */
     private static final String SIGNED = "Provenance:target";
-
-    private final MemberIdentity self;
-    private final Validation validation;
-
-    Capabilities(MemberIdentity self, Validation validation) {
-        this.self = self;
-        this.validation = validation;
-    }
 
     /** @param smart where apps get tokens; empty if that is not known here */
     ObjectNode statement(String baseUrl, Optional<SmartConfiguration> smart) {

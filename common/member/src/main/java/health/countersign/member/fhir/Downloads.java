@@ -19,15 +19,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Sends answers with the files that they name, piece after piece. A damaged file ends the connection. */
-final class Downloads {
+record Downloads(AttachmentFiles files) {
     private static final String MISSING =
             "199 - \"This service has not fetched an attachment yet: its data is missing\"";
-
-    private final AttachmentFiles files;
-
-    Downloads(AttachmentFiles files) {
-        this.files = files;
-    }
 
     /** An answer in JSON, with its attachments as they were sent. */
     Future<Void> send(RoutingContext context, Answer answer) {

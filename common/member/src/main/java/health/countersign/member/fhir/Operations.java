@@ -26,22 +26,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The endpoints of FHIR's operations. Their parameters stand in the URL, in a form, or in a Parameters resource. */
-final class Operations {
+record Operations(StoreExecutor work, FhirRequests requests, FhirReadApi reads, BaseCheck check) {
     private static final String PARAMETERS = "Parameters";
     private static final String TYPE = "resourceType";
     private static final String DEFINITIONS = "http://hl7.org/fhir/StructureDefinition/";
-
-    private final StoreExecutor work;
-    private final FhirRequests requests;
-    private final FhirReadApi reads;
-    private final BaseCheck check;
-
-    Operations(StoreExecutor work, FhirRequests requests, FhirReadApi reads, BaseCheck check) {
-        this.work = work;
-        this.requests = requests;
-        this.reads = reads;
-        this.check = check;
-    }
 
     void mount(Router router) {
         for (String dollar : List.of("$", "%24")) {

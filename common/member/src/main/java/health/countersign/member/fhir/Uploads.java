@@ -22,16 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Takes in what clients send as a Binary. It is on no card until an entry names it in an attachment's {@code url}. */
-final class Uploads {
-    private final MemberIdentity self;
-    private final StoreExecutor work;
-    private final AttachmentFiles files;
-
-    Uploads(MemberIdentity self, StoreExecutor work, AttachmentFiles files) {
-        this.self = self;
-        this.work = work;
-        this.files = files;
-    }
+record Uploads(MemberIdentity self, StoreExecutor work, AttachmentFiles files) {
 
     /** Why this service takes no files, if that is so. */
     Optional<Problem> closed() {

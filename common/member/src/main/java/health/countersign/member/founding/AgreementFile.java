@@ -84,11 +84,10 @@ public final class AgreementFile {
     }
 
     private static Founder founder(Object tree) {
-        Fields fields = Fields.of(tree);
-        Founder founder =
-                new Founder(fields.value("id", OrganizationId::new), fields.string("name"), roles(fields, "roles"));
-        fields.end();
-        return founder;
+        return Fields.read(
+                tree,
+                fields -> new Founder(
+                        fields.value("id", OrganizationId::new), fields.string("name"), roles(fields, "roles")));
     }
 
     private Map<Section, SectionTerms> sections(Object tree) {
@@ -104,13 +103,12 @@ public final class AgreementFile {
     }
 
     private SectionTerms terms(Section section, Object tree) {
-        Fields fields = Fields.of(tree);
-        SectionTerms terms = new SectionTerms(
-                roles(fields, "writers"),
-                roles(fields, "readers"),
-                policy("/sections/%s/policy".formatted(section.wire()), fields.string("policy")));
-        fields.end();
-        return terms;
+        return Fields.read(
+                tree,
+                fields -> new SectionTerms(
+                        roles(fields, "writers"),
+                        roles(fields, "readers"),
+                        policy("/sections/%s/policy".formatted(section.wire()), fields.string("policy"))));
     }
 
     private static Set<Role> roles(Fields fields, String name) {

@@ -2,8 +2,6 @@ package health.countersign.member.founding;
 
 /** A step of a founding or an amendment cannot be taken with these files; the message says why, for a person. */
 public final class FoundingException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     public FoundingException(String sentence) {
         super(sentence);
     }

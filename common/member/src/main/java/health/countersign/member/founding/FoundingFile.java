@@ -92,17 +92,10 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
                 file,
                 KIND,
                 fields -> new FoundingFile(
-                        fields.list("members", FoundingFile::member).stream()
+                        fields.list("members", each -> Fields.read(each, MemberFile::of)).stream()
                                 .map(member -> member.verified(verifier))
                                 .toList(),
                         ConsortiumDraft.read(fields.raw("draft"), verifier)));
-    }
-
-    private static MemberFile member(Object tree) {
-        Fields fields = Fields.of(tree);
-        MemberFile member = MemberFile.of(fields);
-        fields.end();
-        return member;
     }
 
     /** What founders compare by another way than that of the file: a hash of all that it says, whoever has signed. */

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOSupplier;
 
 /** The directory of a consortium at one founder, with the private keys of nobody else. */
 public final class Home {
@@ -33,18 +34,14 @@ public final class Home {
         this.layout = new ConsortiumFounding(directory, ed25519);
     }
 
-    /** Gives the public keys of the tokens of an organization's service, once that has a folder. */
-    public interface TokenKeys {
-        Object read() throws IOException;
-    }
-
     /**
      * Makes the founder's keys, and gives the member file with their public halves. Called again it keeps the keys, so
      * that name, roles and address can be corrected.
      *
      * @param offline where the recovery key goes
+     * @param tokenKeys the public keys of its service's tokens, once that has a folder
      */
-    public Path prepare(Founder founder, URI service, Path offline, TokenKeys tokenKeys) throws IOException {
+    public Path prepare(Founder founder, URI service, Path offline, IOSupplier<Object> tokenKeys) throws IOException {
         Optional<Organization> before = own().map(MemberFile::organization);
         if (Files.exists(layout.file())) {
             throw new FoundingException(directory + " has a consortium already: choose another directory");
@@ -63,7 +60,7 @@ public final class Home {
         MemberFile.signed(
                         new Organization(founder.id(), founder.name(), founder.roles(), open),
                         service,
-                        tokenKeys.read(),
+                        tokenKeys.get(),
                         keys.read().approval())
                 .write(file);
         return file;

@@ -8,19 +8,17 @@ import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
+import org.apache.commons.io.input.BOMInputStream;
 
 /** Files that organizations send each other. Each says what kind it is; an editor may have saved it on the way. */
 public final class PublicFiles {
     private static final int MOST_BYTES = 16_000_000;
-    private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
     private PublicFiles() {}
 
@@ -46,11 +44,8 @@ public final class PublicFiles {
     }
 
     private static byte[] bytes(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] all = in.readNBytes(MOST_BYTES + 1);
-            int mark = BYTE_ORDER_MARK.length;
-            boolean marked = all.length >= mark && Arrays.equals(all, 0, mark, BYTE_ORDER_MARK, 0, mark);
-            return marked ? Arrays.copyOfRange(all, mark, all.length) : all;
+        try (InputStream in = BOMInputStream.builder().setPath(file).get()) {
+            return in.readNBytes(MOST_BYTES + 1);
         } catch (IOException unreadable) {
             throw new FoundingException("cannot read " + file, unreadable);
         }

@@ -15,16 +15,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 
 /** Where other readers fetch the encrypted file of an attachment. Its name and its key stand in the entry. */
-final class AttachmentApi {
-    private final MemberIdentity self;
-    private final StoreExecutor work;
-    private final AttachmentFiles files;
-
-    AttachmentApi(MemberIdentity self, StoreExecutor work, AttachmentFiles files) {
-        this.self = self;
-        this.work = work;
-        this.files = files;
-    }
+record AttachmentApi(MemberIdentity self, StoreExecutor work, AttachmentFiles files) {
 
     void mount(Router router) {
         router.get("/v1/attachments/:file").handler(this::give);

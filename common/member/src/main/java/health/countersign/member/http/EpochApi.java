@@ -21,16 +21,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The endpoints with which an organization seals epochs with its recovery key, which no service has. */
-final class EpochApi {
-    private final MemberIdentity self;
-    private final StoreExecutor work;
-    private final AmendmentHandler desk;
-
-    EpochApi(MemberIdentity self, StoreExecutor work, AmendmentHandler desk) {
-        this.self = self;
-        this.work = work;
-        this.desk = desk;
-    }
+record EpochApi(MemberIdentity self, StoreExecutor work, AmendmentHandler desk) {
 
     void mount(Router router) {
         router.get("/v1/consortium/epochs").handler(this::lanes);

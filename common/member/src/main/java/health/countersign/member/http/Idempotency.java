@@ -30,16 +30,8 @@ import java.util.regex.Pattern;
  * is kept together with the signed proposal: after a crash the same request gets the answer to the proposal that is
  * sent again. Lives on one event loop.
  */
-final class Idempotency {
+record Idempotency(StoreExecutor work, InstantSource clock) {
     private static final Pattern SHAPE = Pattern.compile("[\\x21-\\x7e]{1,255}");
-
-    private final StoreExecutor work;
-    private final InstantSource clock;
-
-    Idempotency(StoreExecutor work, InstantSource clock) {
-        this.work = work;
-        this.clock = clock;
-    }
 
     /** Keeps the answer to a request, in the session that keeps the signed proposal. */
     @FunctionalInterface

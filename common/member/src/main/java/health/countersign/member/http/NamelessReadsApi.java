@@ -26,20 +26,8 @@ import org.slf4j.LoggerFactory;
  * The endpoint at which a patient learns who read her card at any organization: hers asks the other one at the same
  * endpoint there.
  */
-final class NamelessReadsApi {
+record NamelessReadsApi(MemberIdentity self, StoreExecutor work, ReadsElsewhere elsewhere, ReadRecorder recorder) {
     private static final Logger LOG = LoggerFactory.getLogger(NamelessReadsApi.class);
-
-    private final MemberIdentity self;
-    private final StoreExecutor work;
-    private final ReadsElsewhere elsewhere;
-    private final ReadRecorder recorder;
-
-    NamelessReadsApi(MemberIdentity self, StoreExecutor work, ReadsElsewhere elsewhere, ReadRecorder recorder) {
-        this.self = self;
-        this.work = work;
-        this.elsewhere = elsewhere;
-        this.recorder = recorder;
-    }
 
     void mount(Router router) {
         router.get("/v1/cards/:card/reads/:organization").handler(this::reads);
@@ -94,10 +82,7 @@ final class NamelessReadsApi {
     }
 
     private Future<Optional<NamelessReads>> own(CardId card, NamelessReads.Page page) {
-        return work.write(session -> {
-                    new EarlierReads(session).takeOver(card);
-                    return null;
-                })
+        return work.change(session -> new EarlierReads(session).takeOver(card))
                 .compose(v -> work.read(session -> Optional.of(NamelessReads.of(session, card, page))));
     }
 

@@ -72,10 +72,7 @@ public final class ReadRecorder {
     }
 
     private Future<Void> write(List<Reading> readings) {
-        return work.write(session -> {
-            new Reads(session).add(readings);
-            return null;
-        });
+        return work.change(session -> new Reads(session).add(readings));
     }
 
     private Future<Void> recordSoon(List<Reading> readings) {

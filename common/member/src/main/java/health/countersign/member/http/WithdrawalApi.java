@@ -24,31 +24,14 @@ import java.util.Optional;
  * {@code DELETE /v1/proposals/{change}} takes back what not enough organizations have approved yet. Whether it came in
  * time the validator says, so callers wait for that.
  */
-final class WithdrawalApi {
+record WithdrawalApi(
+        MemberIdentity self,
+        StoreExecutor work,
+        Submitter submitter,
+        ChangeWaiters arrivals,
+        InstantSource clock,
+        ReadRecorder recorder) {
     private static final long USUAL_WAIT_MILLIS = 10_000;
-
-    private final MemberIdentity self;
-    private final StoreExecutor work;
-    private final Submitter submitter;
-    private final ChangeWaiters arrivals;
-    private final InstantSource clock;
-
-    private final ReadRecorder recorder;
-
-    WithdrawalApi(
-            MemberIdentity self,
-            StoreExecutor work,
-            Submitter submitter,
-            ChangeWaiters arrivals,
-            InstantSource clock,
-            ReadRecorder recorder) {
-        this.self = self;
-        this.work = work;
-        this.submitter = submitter;
-        this.arrivals = arrivals;
-        this.clock = clock;
-        this.recorder = recorder;
-    }
 
     /** What became of a change that its author took back. */
     private enum End {

@@ -9,6 +9,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -52,9 +53,18 @@ public final class StoreExecutor {
         return Future.fromCompletionStage(database.write(work), context);
     }
 
+    /** The same for work that has no result. */
+    public Future<Void> change(Consumer<Session> work) {
+        return write(withoutResult(work));
+    }
+
     /** The same for what nobody waits for: it may take some 100 ms longer, and costs less. */
     public <T> Future<T> writePatiently(Function<Session, T> work) {
         return Future.fromCompletionStage(database.writePatiently(work), context);
+    }
+
+    public Future<Void> changePatiently(Consumer<Session> work) {
+        return writePatiently(withoutResult(work));
     }
 
     /** Succeeds when the store's files have nothing left of what was deleted. */
@@ -72,5 +82,12 @@ public final class StoreExecutor {
     /** Runs on the organization's event loop. */
     public void run(Runnable work) {
         context.runOnContext(v -> work.run());
+    }
+
+    private static Function<Session, Void> withoutResult(Consumer<Session> work) {
+        return session -> {
+            work.accept(session);
+            return null;
+        };
     }
 }

@@ -43,12 +43,11 @@ public final class ConsortiumDraft {
         }
 
         static First of(Object tree) {
-            Fields fields = Fields.of(tree);
-            First first = new First(
-                    fields.value("document", Signature::new),
-                    fields.list("lanes", text -> new Signature((String) text)));
-            fields.end();
-            return first;
+            return Fields.read(
+                    tree,
+                    fields -> new First(
+                            fields.value("document", Signature::new),
+                            fields.list("lanes", text -> new Signature((String) text))));
         }
     }
 

@@ -1,11 +1,11 @@
 package health.countersign.member.keys;
 
 import health.countersign.domain.PublicKey;
-import java.util.Arrays;
 import java.util.Optional;
 import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
 import org.bouncycastle.crypto.InvalidCipherTextException;
 import org.bouncycastle.crypto.hpke.HPKE;
+import org.bouncycastle.util.Arrays;
 
 /** Hybrid public key encryption (RFC 9180), base mode, X25519, HKDF-SHA256, AES-256-GCM, single shot. */
 final class Hpke {
@@ -20,11 +20,7 @@ final class Hpke {
         try {
             byte[][] parts =
                     hpke.seal(hpke.deserializePublicKey(reader.bytes()), info, NO_AAD, plain, null, null, null);
-            byte[] cipherText = parts[0];
-            byte[] encapsulation = parts[1];
-            byte[] sealed = Arrays.copyOf(encapsulation, encapsulation.length + cipherText.length);
-            System.arraycopy(cipherText, 0, sealed, encapsulation.length, cipherText.length);
-            return sealed;
+            return Arrays.concatenate(parts[1], parts[0]);
         } catch (InvalidCipherTextException e) {
             throw new IllegalStateException("encrypting does not fail", e);
         }

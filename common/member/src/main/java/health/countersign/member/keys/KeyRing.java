@@ -6,6 +6,7 @@ import health.countersign.domain.Wrap;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.io.function.IOSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,19 +17,14 @@ import org.slf4j.LoggerFactory;
 public final class KeyRing {
     private static final Logger LOG = LoggerFactory.getLogger(KeyRing.class);
 
-    /** Where the keys are. */
-    interface Source {
-        List<OrganizationKeys> read() throws IOException;
-    }
-
-    private final Source source;
+    private final IOSupplier<List<OrganizationKeys>> source;
     private final boolean later;
     private volatile List<OrganizationKeys> known;
 
-    KeyRing(Source source, boolean later) throws IOException {
+    KeyRing(IOSupplier<List<OrganizationKeys>> source, boolean later) throws IOException {
         this.later = later;
         this.source = source;
-        this.known = source.read();
+        this.known = source.get();
     }
 
     /** Whether keys were made for an amendment, which the founding document knows nothing of. */
@@ -68,7 +64,7 @@ public final class KeyRing {
 
     private void readAgain() {
         try {
-            known = source.read();
+            known = source.get();
         } catch (IOException | MalformedException e) {
             LOG.atWarn()
                     .addKeyValue("failure", e.getMessage())

@@ -8,7 +8,6 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.domain.Wrap;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +25,8 @@ public record SectionStart(SectionKeys keys, List<Wrap> wraps) {
      */
     public static SectionStart make(
             Epoch epoch, CardId card, Section section, Parties parties, KeyWrapper author, Optional<Bytes> index) {
-        SecureRandom random = new SecureRandom();
-        SectionKeys keys = new SectionKeys(index.orElseGet(() -> fresh(random)), fresh(random));
+
+        SectionKeys keys = new SectionKeys(index.orElseGet(() -> Bytes.random(32)), Bytes.random(32));
         List<Wrap> wraps = new ArrayList<>();
         for (OrganizationId id : epoch.readers(section, parties)) {
             Organization reader = epoch.document().organization(id).orElseThrow();
@@ -36,11 +35,5 @@ public record SectionStart(SectionKeys keys, List<Wrap> wraps) {
             }
         }
         return new SectionStart(keys, wraps);
-    }
-
-    private static Bytes fresh(SecureRandom random) {
-        byte[] key = new byte[32];
-        random.nextBytes(key);
-        return Bytes.of(key);
     }
 }

@@ -30,16 +30,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Gives keys and contents to readers that lack them. */
-final class KeyGiver {
+record KeyGiver(MemberIdentity self, Session session) {
     private static final int MOST_BYTES = 4 * 1024 * 1024;
-
-    private final MemberIdentity self;
-    private final Session session;
-
-    KeyGiver(MemberIdentity self, Session session) {
-        this.self = self;
-        this.session = session;
-    }
 
     /**
      * What a request gets.

@@ -40,16 +40,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Takes what another reader gave, if it is what the ledger commits to: whoever gives something else harms nobody. */
-final class KeyTaker {
+record KeyTaker(MemberIdentity self, Session session) {
     private static final Logger LOG = LoggerFactory.getLogger(KeyTaker.class);
-
-    private final MemberIdentity self;
-    private final Session session;
-
-    KeyTaker(MemberIdentity self, Session session) {
-        this.self = self;
-        this.session = session;
-    }
 
     /** What a record brought: the places of which more can be read now, and answers to what waited for its keys. */
     record Taken(Set<Place> places, List<Answer> answers) {}

@@ -110,10 +110,7 @@ public final class SealHandler {
 
     private Future<Void> forget(int lane, List<BatchDrafted> judged) {
         long seq = judged.get(0).batch().seq();
-        return work.write(session -> {
-            new EarlyDrafts(session).removeUpTo(lane, seq);
-            return null;
-        });
+        return work.change(session -> new EarlyDrafts(session).removeUpTo(lane, seq));
     }
 
     private Void keep(Session session, BatchDrafted drafted) {
@@ -186,10 +183,7 @@ public final class SealHandler {
         } else {
             lane = ((BatchObjected) answer).objection().batch().lane();
         }
-        Future<Void> kept = work.writePatiently(session -> {
-            new Signed(session).ofBatch(answer);
-            return null;
-        });
+        Future<Void> kept = work.changePatiently(session -> new Signed(session).ofBatch(answer));
         return log.append(Topic.SEALS, lane, self.id().value(), List.of(answer)).compose(said -> kept);
     }
 }

@@ -1,6 +1,5 @@
 package health.countersign.member.store;
 
-import health.countersign.domain.CardId;
 import health.countersign.member.store.engine.Engine;
 import health.countersign.member.store.engine.PostgresEngine;
 import health.countersign.member.store.engine.Session;
@@ -9,26 +8,17 @@ import health.countersign.member.store.engine.StoreAwayException;
 import health.countersign.member.store.engine.StoreException;
 import health.countersign.member.store.engine.StoreSettings;
 import health.countersign.member.store.engine.Writer;
-import health.countersign.member.store.entry.PatientIndex;
-import health.countersign.member.store.reads.EarlierReads;
 import health.countersign.member.store.reads.RecordOfReads;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** An organization's store. Never called on an event loop, except {@link #write}. */
 public final class Database implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Database.class);
-    private static final int CARDS_AT_ONCE = 200;
     private static final Duration USUAL_PATIENCE = Duration.ofSeconds(30);
 
     private final Engine engine;
@@ -59,70 +49,12 @@ public final class Database implements AutoCloseable {
                 ? SqliteEngine.open(settings.sqlite().get(), turn)
                 : PostgresEngine.open(settings.postgres().orElseThrow(), turn);
         try {
-            takeOverReads(engine);
-            engine.migrate();
-            listPatients(engine);
-            onWriter(engine, session -> new RecordOfReads(session).begin(found, settings.mayBeginRecord()));
-            String generation = generation(engine);
+            String generation = new StoreStart(engine).run(found, settings.mayBeginRecord());
             return new Database(engine, new Writer(engine), generation);
         } catch (IOException | SQLException | RuntimeException e) {
             engine.close();
             throw e;
         }
-    }
-
-    /**
-     * Before the read model changes: whoever is told to delete a read model that is too old loses no record of who read
-     * what.
-     */
-    private static void takeOverReads(Engine engine) {
-        if (!hasEarlierReads(engine)) {
-            return;
-        }
-        LOG.atInfo().log("moving the record of reads out of the read model");
-        Optional<CardId> last = Optional.empty();
-        List<CardId> cards;
-        do {
-            cards = takeOverReads(engine, last);
-            last = cards.isEmpty() ? last : Optional.of(cards.get(cards.size() - 1));
-        } while (!cards.isEmpty());
-        onWriter(engine, session -> {
-            new EarlierReads(session).finish();
-            return true;
-        });
-    }
-
-    private static boolean hasEarlierReads(Engine engine) {
-        Session session = engine.reader();
-        try {
-            return new EarlierReads(session).isLeft();
-        } finally {
-            engine.release(session);
-        }
-    }
-
-    private static List<CardId> takeOverReads(Engine engine, Optional<CardId> after) {
-        return onWriter(engine, session -> {
-            engine.begin(session);
-            EarlierReads earlier = new EarlierReads(session);
-            List<CardId> cards = earlier.cards(after, CARDS_AT_ONCE);
-            cards.forEach(earlier::takeOver);
-            engine.keep(session, true, () -> {});
-            return cards;
-        });
-    }
-
-    /** At each start: a replica of an earlier version may have written until now. */
-    private static void listPatients(Engine engine) {
-        boolean more;
-        do {
-            more = onWriter(engine, session -> {
-                engine.begin(session);
-                boolean left = new PatientIndex(session).catchUp();
-                engine.keep(session, true, () -> {});
-                return left;
-            });
-        } while (more);
     }
 
     /** A random id that this store got when it was made; a store that is rebuilt from nothing has another. */
@@ -196,27 +128,5 @@ public final class Database implements AutoCloseable {
         engine.giveUp();
         writer.close();
         engine.close();
-    }
-
-    private static String generation(Engine engine) {
-        return onWriter(engine, session -> {
-            if (!session.exists("SELECT 1 FROM meta WHERE name = 'generation'")) {
-                new Filling(session).begin();
-            }
-            session.update(
-                    "INSERT INTO meta (name, value) VALUES ('generation', ?) ON CONFLICT DO NOTHING",
-                    UUID.randomUUID().toString());
-            return session.one("SELECT value FROM meta WHERE name = 'generation'", row -> row.getString(1))
-                    .orElseThrow();
-        });
-    }
-
-    private static <T> T onWriter(Engine engine, Function<Session, T> work) {
-        Session session = engine.writer();
-        try {
-            return work.apply(session);
-        } finally {
-            engine.release(session);
-        }
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Every table that holds something of a content, with what erases it. A table that is neither here nor known to hold
  * nothing fails a test. What deleted rows leave in files is for {@link Database#scrub}.
  */
-public final class Erasers {
+public record Erasers(Session session) {
 
     /** The changes that are being erased, by their numbers in the store. */
     private static final String MARKED = "(SELECT ord FROM proposals WHERE card = ? AND content = 'erased')";
@@ -51,12 +51,6 @@ public final class Erasers {
     private static final Map<String, String> OF_SECTION = Map.of(
             "index_keys", "DELETE FROM index_keys WHERE card = ? AND section = ?",
             "missing_contents", "DELETE FROM missing_contents WHERE card = ? AND section = ?");
-
-    private final Session session;
-
-    public Erasers(Session session) {
-        this.session = session;
-    }
 
     /** The tables that have an eraser. */
     public static Set<String> tables() {

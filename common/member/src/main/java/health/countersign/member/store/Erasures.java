@@ -12,13 +12,7 @@ import health.countersign.member.store.engine.Session;
 import java.util.List;
 
 /** What is erased, and the receipts for that. */
-public final class Erasures {
-
-    private final Session session;
-
-    public Erasures(Session session) {
-        this.session = session;
-    }
+public record Erasures(Session session) {
 
     /** The latest erasure of a section. */
     public record Latest(Section section, ChangeId change, boolean wholeCard) {

@@ -15,13 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds the proposals that stand only together. */
-public final class Groups {
-
-    private final Session session;
-
-    public Groups(Session session) {
-        this.session = session;
-    }
+public record Groups(Session session) {
 
     /** A proposal that is not committed and those of its group, in their order; itself alone if it has none. */
     public List<StoredProposal> of(StoredProposal proposal) {

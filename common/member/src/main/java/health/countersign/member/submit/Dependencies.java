@@ -40,18 +40,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** What a submission depends on: the versions of what it touches, and the changes that it requires. */
-final class Dependencies {
-    private final MemberIdentity self;
-    private final Session session;
-    private final StoredCard card;
-    private final Submission submission;
-
-    Dependencies(MemberIdentity self, Session session, StoredCard card, Submission submission) {
-        this.self = self;
-        this.session = session;
-        this.card = card;
-        this.submission = submission;
-    }
+record Dependencies(MemberIdentity self, Session session, StoredCard card, Submission submission) {
 
     /** The facts that follow from the entries, and those that the caller names. */
     SortedSet<String> facts() {

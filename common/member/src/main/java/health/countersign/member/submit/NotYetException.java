@@ -5,8 +5,6 @@ import java.util.Optional;
 
 /** Something that the change needs has not been seen in the log yet; a little later it may have been. */
 final class NotYetException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final transient Optional<Problem> problem;
 
     private NotYetException(String message, Optional<Problem> problem) {

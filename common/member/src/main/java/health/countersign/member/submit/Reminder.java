@@ -112,11 +112,8 @@ public final class Reminder {
     }
 
     private Future<Void> dropFailed(Set<TopicLane> proposals, Map<TopicLane, Instant> begun) {
-        return work.writePatiently(session -> {
-            proposals.forEach(
-                    lane -> new Outbox(session).removeFailed(lane.lane(), begun.getOrDefault(lane, NOT_BEGUN)));
-            return null;
-        });
+        return work.changePatiently(session -> proposals.forEach(
+                lane -> new Outbox(session).removeFailed(lane.lane(), begun.getOrDefault(lane, NOT_BEGUN))));
     }
 
     private List<Word> words(Session session, Set<Integer> anew) {
@@ -175,9 +172,7 @@ public final class Reminder {
     }
 
     private Future<Void> remove(List<Word> old) {
-        return work.writePatiently(session -> {
-            old.forEach(word -> new Outbox(session).remove(new ChangeId(word.id())));
-            return null;
-        });
+        return work.changePatiently(
+                session -> old.forEach(word -> new Outbox(session).remove(new ChangeId(word.id()))));
     }
 }

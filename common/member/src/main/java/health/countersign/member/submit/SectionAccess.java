@@ -34,18 +34,7 @@ import java.util.Set;
  * their keys have changed: so who has left, or has stolen a key, reads nothing later, and who has come nothing earlier.
  * So it does after its keys were opened to somebody who has left since, and after an erasure.
  */
-final class SectionAccess {
-    private final Session session;
-    private final Epoch epoch;
-    private final KeyWrapper author;
-    private final CardId card;
-
-    SectionAccess(Session session, Epoch epoch, KeyWrapper author, CardId card) {
-        this.session = session;
-        this.epoch = epoch;
-        this.author = author;
-        this.card = card;
-    }
+record SectionAccess(Session session, Epoch epoch, KeyWrapper author, CardId card) {
 
     /**
      * The keys for a change.

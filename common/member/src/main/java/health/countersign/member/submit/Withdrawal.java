@@ -18,17 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Takes back a proposal: its author refuses it itself. */
-final class Withdrawal {
+record Withdrawal(MemberIdentity self, Session session) {
     /** Why an author refuses its own proposal. */
     static final String CODE = "withdrawn";
-
-    private final MemberIdentity self;
-    private final Session session;
-
-    Withdrawal(MemberIdentity self, Session session) {
-        this.self = self;
-        this.session = session;
-    }
 
     static Problem alreadyApproved() {
         return Problem.of(

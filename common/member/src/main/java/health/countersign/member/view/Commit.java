@@ -17,15 +17,7 @@ import health.countersign.member.store.proposal.Touches;
 import java.time.Instant;
 
 /** All that a change which stands on the ledger does to the read model. */
-public final class Commit {
-
-    private final MemberIdentity self;
-    private final Session session;
-
-    public Commit(MemberIdentity self, Session session) {
-        this.self = self;
-        this.session = session;
-    }
+public record Commit(MemberIdentity self, Session session) {
 
     /** Applies it; consents have begun or ended by this time. */
     public void apply(CommittedChange change, Instant now) {

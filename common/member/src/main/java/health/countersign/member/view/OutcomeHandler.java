@@ -66,10 +66,8 @@ public final class OutcomeHandler {
         if (answers.isEmpty()) {
             return Future.succeededFuture();
         }
-        return work.writePatiently(session -> {
-                    answers.forEach(heard -> new Answers(session).add(heard.answer(), heard.appended()));
-                    return null;
-                })
+        return work.changePatiently(
+                        session -> answers.forEach(heard -> new Answers(session).add(heard.answer(), heard.appended())))
                 .mapEmpty();
     }
 

@@ -24,20 +24,12 @@ import java.util.Optional;
  * What it takes to check a card: its committed changes with every leaf of what this organization may read of them, as
  * packs have them, so that anybody can hash them to what was signed; and where on the ledger they are.
  */
-public final class Proofs {
+public record Proofs(MemberIdentity self, Session session) {
     private static final int MOST = 1_000;
     /** A page ends where its contents are longer than that together. */
     private static final long MOST_BYTES = 8_000_000;
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-
-    private final MemberIdentity self;
-    private final Session session;
-
-    public Proofs(MemberIdentity self, Session session) {
-        this.self = self;
-        this.session = session;
-    }
 
     /**
      * Some changes of a card.

@@ -14,14 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What changes say, whatever became of them, as far as this organization may read it. */
-final class ProposedEntries {
-    private final MemberIdentity self;
-    private final Session session;
-
-    ProposedEntries(MemberIdentity self, Session session) {
-        this.self = self;
-        this.session = session;
-    }
+record ProposedEntries(MemberIdentity self, Session session) {
 
     /** What this organization refused it has not kept in clear, but it can read it. */
     List<Content.Entry> of(StoredProposal proposal) {

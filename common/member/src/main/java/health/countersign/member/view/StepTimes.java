@@ -11,12 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Adds to the report of a change when each organization answered, who sealed it, and when it was committed. */
-final class StepTimes {
-    private final Session session;
-
-    StepTimes(Session session) {
-        this.session = session;
-    }
+record StepTimes(Session session) {
 
     void addTo(ObjectNode report, ChangeId change) {
         Map<String, Instant> answered = new Answers(session).times(change);

@@ -5,8 +5,8 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.member.store.engine.Session;
-import health.countersign.member.store.ledger.CardParties;
-import health.countersign.member.store.ledger.CardParties.Group;
+import health.countersign.member.store.ledger.Cards;
+import health.countersign.member.store.ledger.Cards.Group;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,7 +25,7 @@ public record StrandedCards(Section section, long count, List<CardId> cards) {
 
     /** One for each section that has such cards. */
     public static List<StrandedCards> of(Session session, OrganizationId self, Epoch before, Epoch after) {
-        CardParties parties = new CardParties(session);
+        Cards parties = new Cards(session);
         List<Group> all = parties.groups();
         List<StrandedCards> stranded = new ArrayList<>();
         for (Section section : Section.values()) {

@@ -19,7 +19,7 @@ import health.countersign.member.store.entry.Entries;
 import health.countersign.member.store.entry.Entries.Stored;
 import health.countersign.member.store.entry.LooseFiles;
 import health.countersign.member.store.entry.ResourceContract;
-import health.countersign.member.store.ledger.CardParties;
+import health.countersign.member.store.ledger.Cards;
 import health.countersign.member.store.ledger.Changes;
 import health.countersign.member.store.ledger.Lanes;
 import health.countersign.member.store.proposal.Hearing;
@@ -291,11 +291,10 @@ public abstract class StoreContract extends ResourceContract {
                 + open(session, CardId.random(), Parties.ALL)
                 + open(session, card, two));
 
-        List<CardParties.Group> groups = database.read(session -> new CardParties(session).groups());
-        List<CardId> cards = database.read(session -> new CardParties(session).cards(two, 10));
+        List<Cards.Group> groups = database.read(session -> new Cards(session).groups());
+        List<CardId> cards = database.read(session -> new Cards(session).cards(two, 10));
 
-        assertThat(groups)
-                .containsExactlyInAnyOrder(new CardParties.Group(Parties.ALL, 2), new CardParties.Group(two, 1));
+        assertThat(groups).containsExactlyInAnyOrder(new Cards.Group(Parties.ALL, 2), new Cards.Group(two, 1));
         assertThat(cards).containsExactly(card);
     }
 

@@ -1,17 +1,14 @@
 package health.countersign.platform.access;
 
+import health.countersign.platform.log.KafkaAdmin;
 import health.countersign.platform.log.KafkaSettings;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclPermissionType;
@@ -74,13 +71,7 @@ public final class AccessRights {
         }
     }
 
-    private final Admin admin;
-    private final Context context;
-
-    private AccessRights(Admin admin, Context context) {
-        this.admin = admin;
-        this.context = context;
-    }
+    private AccessRights() {}
 
     /**
      * Adds what is missing, then removes what is allowed about our names and not on the list. Doing it again does
@@ -90,49 +81,32 @@ public final class AccessRights {
      * @return what differed before
      */
     public static Future<Difference> apply(Vertx vertx, KafkaSettings operator, AccessPlan plan, Set<String> restored) {
-        return with(vertx, operator, rights -> rights.apply(plan, restored));
+        return KafkaAdmin.with(
+                vertx,
+                operator,
+                admin -> known(admin)
+                        .map(known -> Difference.of(plan, known, restored))
+                        .compose(difference -> mend(admin, difference).map(difference)));
     }
 
     /** What brokers know now. */
     public static Future<GivenRights> given(Vertx vertx, KafkaSettings operator) {
-        return with(vertx, operator, rights -> rights.known().map(GivenRights::new));
+        return KafkaAdmin.with(vertx, operator, AccessRights::known).map(GivenRights::new);
     }
 
-    private static <T> Future<T> with(Vertx vertx, KafkaSettings operator, Function<AccessRights, Future<T>> work) {
-        Context context = vertx.getOrCreateContext();
-        return vertx.executeBlocking(() -> Admin.create(operator.common()))
-                .compose(admin -> work.apply(new AccessRights(admin, context))
-                        .eventually(() -> vertx.executeBlocking(() -> {
-                            admin.close();
-                            return null;
-                        })));
+    private static Future<Collection<AclBinding>> known(KafkaAdmin admin) {
+        return admin.ask(kafka -> kafka.describeAcls(AclBindingFilter.ANY).values());
     }
 
-    private Future<Difference> apply(AccessPlan plan, Set<String> restored) {
-        return known().map(known -> Difference.of(plan, known, restored))
-                .compose(difference ->
-                        add(difference).compose(v -> remove(difference)).map(difference));
-    }
-
-    private Future<Collection<AclBinding>> known() {
-        return future(admin.describeAcls(AclBindingFilter.ANY).values());
-    }
-
-    private Future<Void> add(Difference difference) {
-        return difference.missing().isEmpty()
-                ? Future.succeededFuture()
-                : future(admin.createAcls(difference.missing()).all());
-    }
-
-    private Future<Void> remove(Difference difference) {
-        List<AclBindingFilter> filters =
+    private static Future<?> mend(KafkaAdmin admin, Difference difference) {
+        List<AclBindingFilter> surplus =
                 difference.surplus().stream().map(AclBinding::toFilter).toList();
-        return filters.isEmpty()
+        Future<Void> added = difference.missing().isEmpty()
                 ? Future.succeededFuture()
-                : future(admin.deleteAcls(filters).all()).mapEmpty();
-    }
-
-    private <T> Future<T> future(KafkaFuture<T> future) {
-        return Future.fromCompletionStage(future.toCompletionStage(), context);
+                : admin.ask(kafka -> kafka.createAcls(difference.missing()).all());
+        return surplus.isEmpty()
+                ? added
+                : added.compose(
+                        v -> admin.ask(kafka -> kafka.deleteAcls(surplus).all()));
     }
 }

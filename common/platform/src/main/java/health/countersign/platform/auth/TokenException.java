@@ -2,8 +2,6 @@ package health.countersign.platform.auth;
 
 /** A token that proves nothing. The reason is for the log and for tests; callers learn hardly more than that. */
 public final class TokenException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     /** Why a token is refused. */
     public enum Reason {
         MALFORMED,

@@ -2,9 +2,8 @@ package health.countersign.platform.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /** The OpenAPI document of a service's {@code /v1}, put together from its files and from what all services share. */
 public final class ApiDocument {
@@ -29,10 +28,6 @@ public final class ApiDocument {
     }
 
     private static ObjectNode read(Class<?> beside, String file) {
-        try (InputStream in = beside.getResourceAsStream(file)) {
-            return (ObjectNode) YAML.readTree(in);
-        } catch (IOException e) {
-            throw new UncheckedIOException(file, e);
-        }
+        return (ObjectNode) Uncheck.get(() -> YAML.readTree(IOUtils.toByteArray(beside.getResource(file))));
     }
 }

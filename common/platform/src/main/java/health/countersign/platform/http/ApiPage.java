@@ -3,11 +3,10 @@ package health.countersign.platform.http;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.io.StringReader;
 import java.util.Map;
 import java.util.Properties;
+import org.apache.commons.io.function.Uncheck;
 
 /** A service's OpenAPI document, and a page to read it and try it out. Both are open to everybody. */
 public final class ApiPage {
@@ -35,12 +34,10 @@ public final class ApiPage {
 
     private static String version() {
         Properties properties = new Properties();
-        try (InputStream in =
-                ApiPage.class.getResourceAsStream("/META-INF/maven/org.webjars/swagger-ui/pom.properties")) {
-            properties.load(in);
-            return properties.getProperty("version");
-        } catch (IOException e) {
-            throw new UncheckedIOException("the version of swagger-ui", e);
-        }
+        String text = WebFile.read("/META-INF/maven/org.webjars/swagger-ui/pom.properties")
+                .bytes()
+                .toString();
+        Uncheck.run(() -> properties.load(new StringReader(text)));
+        return properties.getProperty("version");
     }
 }

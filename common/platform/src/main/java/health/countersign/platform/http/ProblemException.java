@@ -2,8 +2,6 @@ package health.countersign.platform.http;
 
 /** Carries a problem to the one place that answers with it. */
 public final class ProblemException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final transient Problem problem;
 
     ProblemException(Problem problem) {

@@ -2,9 +2,8 @@ package health.countersign.platform.http;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * A file of a page that people open in a browser. It may load nothing from elsewhere and run no script but its own.
@@ -17,14 +16,7 @@ public record WebFile(String type, Buffer bytes, String asks) {
 
     /** Reads a file of the classpath, such as {@code /dashboard/app.js}. */
     public static WebFile read(String path) {
-        try (InputStream in = WebFile.class.getResourceAsStream(path)) {
-            if (in == null) {
-                throw new IllegalStateException("there is no " + path + " on the classpath");
-            }
-            return new WebFile(type(path), Buffer.buffer(in.readAllBytes()), "'self'");
-        } catch (IOException e) {
-            throw new UncheckedIOException(path, e);
-        }
+        return new WebFile(type(path), Buffer.buffer(Uncheck.get(() -> IOUtils.resourceToByteArray(path))), "'self'");
     }
 
     /** The same file, whose scripts may also ask the server of this origin. */

@@ -1,7 +1,5 @@
 package health.countersign.platform.log;
 
-import health.countersign.platform.operations.WallClock;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,20 +34,18 @@ public record AccessDenial(String sentence) {
         }
         return first(failure, TimeoutException.class)
                 .flatMap(silence -> ClientCertificate.of(settings))
-                .filter(own -> own.expired(now()))
+                .filter(own -> own.expired())
                 .map(own -> new AccessDenial("Kafka does not respond, and " + stale(own)));
     }
 
     private static String atTheDoor(AuthenticationException failure, Optional<ClientCertificate> certificate) {
-        String cause = Stream.iterate((Throwable) failure, Throwable::getCause)
-                .takeWhile(next -> next != null)
-                .limit(DEEPEST)
+        String cause = causes(failure)
                 .map(Throwable::getMessage)
                 .filter(message -> message != null)
                 .distinct()
                 .collect(Collectors.joining(": "));
         String own = certificate
-                .map(known -> known.expired(now())
+                .map(known -> known.expired()
                         ? stale(known)
                         : "our certificate is %s, valid until %s; check that the brokers trust its issuer and that"
                                         .formatted(known.subject(), known.expires())
@@ -77,15 +73,11 @@ public record AccessDenial(String sentence) {
     }
 
     private static <T extends Throwable> Optional<T> first(Throwable failure, Class<T> kind) {
-        return Stream.iterate(failure, Throwable::getCause)
-                .takeWhile(next -> next != null)
-                .limit(DEEPEST)
-                .filter(kind::isInstance)
-                .map(kind::cast)
-                .findFirst();
+        return causes(failure).filter(kind::isInstance).map(kind::cast).findFirst();
     }
 
-    private static Instant now() {
-        return WallClock.system().instant();
+    private static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, next -> next != null, Throwable::getCause)
+                .limit(DEEPEST);
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.platform.log;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -32,7 +33,7 @@ final class Appender {
 
     private final Vertx vertx;
     private final KafkaSettings settings;
-    private final ExecutorService caller = Executors.newSingleThreadExecutor(Appender::thread);
+    private final ExecutorService caller = Executors.newSingleThreadExecutor(new DefaultThreadFactory("appends", true));
     private Producer<String, byte[]> producer;
     private boolean replacing;
     private boolean closed;
@@ -134,11 +135,5 @@ final class Appender {
 
     private Producer<String, byte[]> open() {
         return new KafkaProducer<>(settings.producer(), new StringSerializer(), new ByteArraySerializer());
-    }
-
-    private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "appends");
-        thread.setDaemon(true);
-        return thread;
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.platform.log;
 
+import health.countersign.platform.operations.WallClock;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
@@ -53,7 +54,7 @@ public record ClientCertificate(String subject, Instant expires, String place) {
         }
     }
 
-    boolean expired(Instant now) {
-        return now.isAfter(expires);
+    boolean expired() {
+        return WallClock.system().instant().isAfter(expires);
     }
 }

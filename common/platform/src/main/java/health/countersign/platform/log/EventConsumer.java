@@ -2,15 +2,12 @@ package health.countersign.platform.log;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.kafka.client.consumer.KafkaReadStream;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -86,60 +83,33 @@ public final class EventConsumer {
      * takes long, while no broker answers.
      */
     public Future<Set<TopicLane>> behind(Map<TopicLane, Long> ends) {
-        Promise<Set<TopicLane>> behind = Promise.promise();
-        context.runOnContext(v -> stream.beginningOffsets(partitions(ends.keySet()))
-                .compose(oldest -> {
-                    Map<TopicLane, Long> open = new HashMap<>(ends);
-                    open.entrySet().removeIf(end -> oldest.get(end.getKey().partition()) >= end.getValue());
-                    return unfinished(open);
-                })
-                .onComplete(behind));
-        return behind.future();
-    }
-
-    private static Set<TopicPartition> partitions(Set<TopicLane> lanes) {
-        return lanes.stream().map(TopicLane::partition).collect(Collectors.toSet());
+        return EventLog.on(
+                context,
+                () -> stream.beginningOffsets(TopicLane.partitions(ends.keySet()))
+                        .compose(oldest -> {
+                            Map<TopicLane, Long> open = new HashMap<>(ends);
+                            open.entrySet()
+                                    .removeIf(end -> oldest.get(end.getKey().partition()) >= end.getValue());
+                            return unfinished(open);
+                        }));
     }
 
     private Future<Set<TopicLane>> unfinished(Map<TopicLane, Long> ends) {
         return stream.assignment().compose(own -> {
-            Future<Map<TopicPartition, OffsetAndMetadata>> others =
-                    own.containsAll(partitions(ends.keySet())) ? Future.succeededFuture(Map.of()) : doneByGroup();
-            return others.compose(done -> {
-                Set<TopicLane> found = new HashSet<>();
-                return Future.all(ends.entrySet().stream()
-                                .map(end -> (own.contains(end.getKey().partition())
-                                                ? isDone(end.getKey().partition(), end.getValue())
-                                                : Future.succeededFuture(isDoneByOthers(end, done)))
-                                        .onSuccess(reached -> {
-                                            if (!reached) {
-                                                found.add(end.getKey());
-                                            }
-                                        }))
-                                .toList())
-                        .map(found);
-            });
+            Future<Map<TopicPartition, OffsetAndMetadata>> others = own.containsAll(TopicLane.partitions(ends.keySet()))
+                    ? Future.succeededFuture(Map.of())
+                    : doneByGroup();
+            return others.compose(done -> TopicLane.where(
+                    ends,
+                    (lane, end) -> own.contains(lane.partition())
+                            ? pump.reached(lane.partition(), end).map(reached -> !reached)
+                            : Future.succeededFuture(!isDoneByOthers(lane, end, done.get(lane.partition())))));
         });
     }
 
-    /** The last records of a lane may be marks that no reader sees: then only the position tells. */
-    private Future<Boolean> isDone(TopicPartition partition, long end) {
-        Lane lane = pump.lanes().get(partition);
-        if (lane != null && (!lane.idle() || lane.done().orElse(0) >= end)) {
-            return Future.succeededFuture(lane.done().orElse(0) >= end);
-        }
-        return stream.position(partition)
-                .map(position -> position >= end
-                        && Optional.ofNullable(pump.lanes().get(partition))
-                                .map(Lane::idle)
-                                .orElse(true));
-    }
-
-    /** What others have done is committed; only of what validators write may the end be such a mark. */
-    private static boolean isDoneByOthers(
-            Map.Entry<TopicLane, Long> end, Map<TopicPartition, OffsetAndMetadata> committed) {
-        OffsetAndMetadata done = committed.get(end.getKey().partition());
-        return done != null && (done.offset() >= end.getValue() || end.getKey().topic() == Topic.OUTCOMES);
+    /** What others have done is committed; only what validators write may end with a mark that no reader sees. */
+    private static boolean isDoneByOthers(TopicLane lane, long end, OffsetAndMetadata done) {
+        return done != null && (done.offset() >= end || lane.topic() == Topic.OUTCOMES);
     }
 
     /** Asked of the brokers: Vert.x would call a method that Kafka's consumer has no more, and never answer. */
@@ -149,7 +119,11 @@ public final class EventConsumer {
             return done;
         }
         askedAt = now;
-        done = Topics.doneBy(context.owner(), settings, group);
+        done = KafkaAdmin.with(
+                context.owner(),
+                settings,
+                admin -> admin.ask(
+                        client -> client.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()));
         return done;
     }
 
@@ -158,13 +132,12 @@ public final class EventConsumer {
      * which takes ten seconds more at most.
      */
     public Future<Void> close() {
-        Promise<Void> closed = Promise.promise();
-        context.runOnContext(v -> pump.drain()
-                .compose(drained -> lastCommit(System.nanoTime()))
-                .onComplete(last -> leaving = true)
-                .eventually(stream::close)
-                .onComplete(closed));
-        return closed.future();
+        return EventLog.on(
+                context,
+                () -> pump.drain()
+                        .compose(drained -> lastCommit(System.nanoTime()))
+                        .onComplete(last -> leaving = true)
+                        .eventually(stream::close));
     }
 
     /**

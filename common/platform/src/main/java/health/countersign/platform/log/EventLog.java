@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -106,7 +107,7 @@ public final class EventLog {
      * was, or from the oldest record.
      */
     public Future<EventConsumer> consume(String group, Set<Topic> topics, LaneHandler handler) {
-        return onContext(() -> {
+        return on(vertx.getOrCreateContext(), () -> {
             RecordConsumer kafka = consumer(settings.consumer(group));
             tellOfLoss(kafka, handler::lost);
             metrics.begin(group, topics);
@@ -137,18 +138,12 @@ public final class EventLog {
 
     /** What the lanes hold now. */
     public Future<Map<TopicLane, Bounds>> bounds(Set<TopicLane> lanes) {
-        return onContext(() -> {
-            KafkaReadStream<String, Fetched.Decoded> stream = KafkaReadStream.create(vertx, lonely());
-            return EventReader.bounds(stream, lanes).eventually(stream::close);
-        });
+        return ask(stream -> EventReader.bounds(stream, lanes));
     }
 
     /** When the log took the oldest record that each of these lanes holds; a lane that holds none is left out. */
     public Future<Map<TopicLane, Instant>> begun(Set<TopicLane> lanes) {
-        return onContext(() -> {
-            KafkaReadStream<String, Fetched.Decoded> stream = KafkaReadStream.create(vertx, lonely());
-            return EventReader.begun(stream, lanes).eventually(stream::close);
-        });
+        return ask(stream -> EventReader.begun(stream, lanes));
     }
 
     /**
@@ -171,10 +166,7 @@ public final class EventLog {
 
     /** The first offset of each of these lanes that the log took later than this, or its end if there is none. */
     public Future<Map<TopicLane, Long>> after(Set<TopicLane> lanes, Instant time) {
-        return onContext(() -> {
-            KafkaReadStream<String, Fetched.Decoded> stream = KafkaReadStream.create(vertx, lonely());
-            return EventReader.after(stream, lanes, time).eventually(stream::close);
-        });
+        return ask(stream -> EventReader.after(stream, lanes, time));
     }
 
     /** Fails while Kafka does not answer, takes no records, or refuses this program. */
@@ -215,7 +207,7 @@ public final class EventLog {
     private Future<EventReader> reader(String name, Map<TopicLane, Optional<Long>> from, LaneHandler handler) {
         metrics.begin(name, from.keySet().stream().map(TopicLane::topic).toList());
         LaneCare care = new LaneCare(name, metrics, Optional.empty());
-        return onContext(() -> {
+        return on(vertx.getOrCreateContext(), () -> {
             RecordConsumer kafka = consumer(settings.reader());
             EventReader reader = new EventReader(vertx, kafka, lane -> new Lane(lane, handler, care, vertx), admission);
             tellOfLoss(kafka, (lane, end) -> {
@@ -238,13 +230,15 @@ public final class EventLog {
     }
 
     /** For questions about the log. */
-    private RecordConsumer lonely() {
-        return new RecordConsumer(settings.reader(), settings.gather());
+    private <T> Future<T> ask(Function<KafkaReadStream<?, ?>, Future<T>> question) {
+        return on(vertx.getOrCreateContext(), () -> {
+            var stream = KafkaReadStream.create(vertx, new RecordConsumer(settings.reader(), settings.gather()));
+            return question.apply(stream).eventually(stream::close);
+        });
     }
 
     /** Readers live on the caller's context, or on one of their own if the caller has none. */
-    private <T> Future<T> onContext(Supplier<Future<T>> work) {
-        Context context = vertx.getOrCreateContext();
+    static <T> Future<T> on(Context context, Supplier<Future<T>> work) {
         Promise<T> promise = Promise.promise();
         context.runOnContext(
                 v -> Future.succeededFuture().compose(w -> work.get()).onComplete(promise));

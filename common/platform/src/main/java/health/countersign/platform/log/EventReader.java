@@ -7,14 +7,12 @@ import io.vertx.core.Vertx;
 import io.vertx.kafka.client.consumer.KafkaReadStream;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.common.TopicPartition;
@@ -29,7 +27,7 @@ public final class EventReader {
     private final RecordConsumer kafka;
     private final LanePump pump;
     /** Lanes that have not yet reached what was their end at the start, and that end. */
-    private final Map<TopicPartition, Long> behind = new HashMap<>();
+    private final Map<TopicLane, Long> behind = new HashMap<>();
 
     private final Promise<Void> caughtUp = Promise.promise();
     private final Promise<Void> ended = Promise.promise();
@@ -46,7 +44,7 @@ public final class EventReader {
 
     /** Begins at the next offset given for each lane, or at its oldest record where none is given. */
     Future<EventReader> start(Map<TopicLane, Optional<Long>> from) {
-        return stream.assign(partitions(from.keySet()))
+        return stream.assign(TopicLane.partitions(from.keySet()))
                 .compose(v -> bounds(stream, from.keySet()))
                 .compose(bounds -> seek(from, bounds))
                 .map(v -> {
@@ -71,34 +69,23 @@ public final class EventReader {
 
     /** The offsets after everything that stands in these lanes now. */
     public Future<Map<TopicLane, Long>> ends(Set<TopicLane> lanes) {
-        return onContext(() -> stream.endOffsets(partitions(lanes)).map(ends -> {
-            Map<TopicLane, Long> byLane = new HashMap<>();
-            ends.forEach((partition, end) -> byLane.put(TopicLane.of(partition), end));
-            return byLane;
-        }));
+        return EventLog.on(context, () -> stream.endOffsets(TopicLane.partitions(lanes)))
+                .map(ends ->
+                        lanes.stream().collect(Collectors.toMap(lane -> lane, lane -> ends.get(lane.partition()))));
     }
 
     /** Those of these lanes in which everything before these offsets has been handled. */
     public Future<Set<TopicLane>> reached(Map<TopicLane, Long> ends) {
-        return onContext(() -> {
-            Set<TopicLane> reached = new HashSet<>();
-            return Future.all(ends.entrySet().stream()
-                            .map(end -> whenReached(
-                                    end.getKey().partition(), end.getValue(), () -> reached.add(end.getKey())))
-                            .toList())
-                    .map(reached);
-        });
+        return EventLog.on(context, () -> reachedOf(ends));
+    }
+
+    private Future<Set<TopicLane>> reachedOf(Map<TopicLane, Long> ends) {
+        return TopicLane.where(ends, (lane, end) -> pump.reached(lane.partition(), end));
     }
 
     /** What stood in a lane from here on is gone: nobody waits for it. */
     void lost(TopicLane lane, long from) {
-        behind.computeIfPresent(lane.partition(), (partition, end) -> Math.min(end, from));
-    }
-
-    private <T> Future<T> onContext(Supplier<Future<T>> work) {
-        Promise<T> promise = Promise.promise();
-        context.runOnContext(v -> work.get().onComplete(promise));
-        return promise.future();
+        behind.computeIfPresent(lane, (same, end) -> Math.min(end, from));
     }
 
     /**
@@ -110,13 +97,12 @@ public final class EventReader {
 
     /** Begins nothing new, waits for what is under way, and closes. */
     public Future<Void> close() {
-        Promise<Void> closed = Promise.promise();
-        context.runOnContext(v -> pump.drain().eventually(stream::close).onComplete(closed));
-        return closed.future().onComplete(v -> end(new IllegalStateException("the reader was closed before the end")));
+        return EventLog.on(context, () -> pump.drain().eventually(stream::close))
+                .onComplete(v -> end(new IllegalStateException("the reader was closed before the end")));
     }
 
     static Future<Map<TopicLane, Bounds>> bounds(KafkaReadStream<?, ?> stream, Set<TopicLane> lanes) {
-        Set<TopicPartition> partitions = partitions(lanes);
+        Set<TopicPartition> partitions = TopicLane.partitions(lanes);
         return stream.beginningOffsets(partitions)
                 .compose(first -> stream.endOffsets(partitions)
                         .map(end -> partitions.stream()
@@ -126,7 +112,8 @@ public final class EventReader {
 
     /** The oldest record is the first one since the beginning of time. */
     static Future<Map<TopicLane, Instant>> begun(KafkaReadStream<?, ?> stream, Set<TopicLane> lanes) {
-        return stream.offsetsForTimes(partitions(lanes).stream().collect(Collectors.toMap(lane -> lane, lane -> 0L)))
+        return stream.offsetsForTimes(
+                        TopicLane.partitions(lanes).stream().collect(Collectors.toMap(lane -> lane, lane -> 0L)))
                 .map(oldest -> {
                     Map<TopicLane, Instant> begun = new HashMap<>();
                     oldest.forEach((lane, record) -> {
@@ -139,8 +126,8 @@ public final class EventReader {
     }
 
     static Future<Map<TopicLane, Long>> after(KafkaReadStream<?, ?> stream, Set<TopicLane> lanes, Instant time) {
-        Map<TopicPartition, Long> since =
-                partitions(lanes).stream().collect(Collectors.toMap(lane -> lane, lane -> time.toEpochMilli() + 1));
+        Map<TopicPartition, Long> since = TopicLane.partitions(lanes).stream()
+                .collect(Collectors.toMap(lane -> lane, lane -> time.toEpochMilli() + 1));
         return stream.endOffsets(since.keySet())
                 .compose(ends -> stream.offsetsForTimes(since).map(later -> {
                     Map<TopicLane, Long> after = new HashMap<>();
@@ -149,10 +136,6 @@ public final class EventReader {
                             later.get(lane) == null ? end : later.get(lane).offset()));
                     return after;
                 }));
-    }
-
-    private static Set<TopicPartition> partitions(Set<TopicLane> lanes) {
-        return lanes.stream().map(TopicLane::partition).collect(Collectors.toSet());
     }
 
     private Future<Void> seek(Map<TopicLane, Optional<Long>> from, Map<TopicLane, Bounds> bounds) {
@@ -165,7 +148,7 @@ public final class EventReader {
                 lost.put(lane, bound.oldest());
             }
             if (start < bound.end()) {
-                behind.put(lane.partition(), bound.end());
+                behind.put(lane, bound.end());
             }
         });
         if (!lost.isEmpty()) {
@@ -183,54 +166,19 @@ public final class EventReader {
     private void tellCurrent(BiConsumer<Set<TopicLane>, Instant> listener) {
         RecordConsumer.Current current = kafka.current();
         listener.accept(
-                current.lanes().stream().filter(this::idle).map(TopicLane::of).collect(Collectors.toSet()),
+                current.lanes().stream().filter(pump::isIdle).map(TopicLane::of).collect(Collectors.toSet()),
                 current.time());
     }
 
     private Future<Void> lookAround() {
         whenCurrent.ifPresent(this::tellCurrent);
-        List<Future<Void>> looks = new HashMap<>(behind)
-                .entrySet().stream()
-                        .map(end -> whenReached(end.getKey(), end.getValue(), () -> behind.remove(end.getKey())))
-                        .toList();
-        return Future.all(looks)
-                .onSuccess(v -> {
-                    if (behind.isEmpty()) {
-                        caughtUp.tryComplete();
-                    }
-                })
-                .mapEmpty();
-    }
-
-    /**
-     * Runs the action if everything before this offset is handled. The last records of a lane may be marks that no
-     * reader sees: then only the position tells that it is at the end.
-     */
-    private Future<Void> whenReached(TopicPartition partition, long end, Runnable action) {
-        if (done(partition) >= end) {
-            action.run();
-            return Future.succeededFuture();
-        }
-        if (!idle(partition)) {
-            return Future.succeededFuture();
-        }
-        return stream.position(partition)
-                .onSuccess(position -> {
-                    if (position >= end && idle(partition)) {
-                        action.run();
-                    }
-                })
-                .mapEmpty();
-    }
-
-    private long done(TopicPartition partition) {
-        Lane lane = pump.lanes().get(partition);
-        return lane == null ? 0 : lane.done().orElse(0);
-    }
-
-    private boolean idle(TopicPartition partition) {
-        Lane lane = pump.lanes().get(partition);
-        return lane == null || lane.idle();
+        return reachedOf(behind).map(reached -> {
+            behind.keySet().removeAll(reached);
+            if (behind.isEmpty()) {
+                caughtUp.tryComplete();
+            }
+            return null;
+        });
     }
 
     private boolean isOver(Throwable failure) {

@@ -14,14 +14,6 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
  * context.
  */
 final class Lane {
-    /** Where a lane reports what went wrong, and leaves what can never be processed. */
-    interface Care {
-        Future<Void> park(Fetched record, String reason);
-
-        void failed(TopicLane lane, Throwable failure, int failures);
-
-        void handled(TopicLane lane, List<Fetched> poll);
-    }
 
     /** Records under way, where to go on after them, and how often they failed. */
     private record Attempt(List<Fetched> poll, OffsetAndMetadata end, int failures) {
@@ -53,7 +45,7 @@ final class Lane {
 
     private final TopicLane lane;
     private final LaneHandler handler;
-    private final Care care;
+    private final LaneCare care;
     private final Vertx vertx;
     private final Context context;
     private final LaneQueue queue = new LaneQueue();
@@ -63,7 +55,7 @@ final class Lane {
     private long pause = NO_TIMER;
     private Optional<OffsetAndMetadata> next = Optional.empty();
 
-    Lane(TopicLane lane, LaneHandler handler, Care care, Vertx vertx) {
+    Lane(TopicLane lane, LaneHandler handler, LaneCare care, Vertx vertx) {
         this.lane = lane;
         this.handler = handler;
         this.care = care;

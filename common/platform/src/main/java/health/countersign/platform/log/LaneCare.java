@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * What happens to records that fail. A group sends poison to {@link Topic#DEAD_LETTERS} as a {@link DeadLetter}; a
  * lone reader steps over it, as the groups have parked it. Bytes are never logged.
  */
-final class LaneCare implements Lane.Care {
+final class LaneCare {
     private static final Logger LOG = LoggerFactory.getLogger(LaneCare.class);
 
     private final String reader;
@@ -24,8 +24,7 @@ final class LaneCare implements Lane.Care {
         this.deadLetters = deadLetters;
     }
 
-    @Override
-    public Future<Void> park(Fetched record, String reason) {
+    Future<Void> park(Fetched record, String reason) {
         Position position = record.position();
         LOG.atWarn()
                 .addKeyValue("reader", reader)
@@ -38,8 +37,7 @@ final class LaneCare implements Lane.Care {
                 .onSuccess(v -> metrics.parked(reader, position.topicLane()));
     }
 
-    @Override
-    public void failed(TopicLane lane, Throwable failure, int failures) {
+    void failed(TopicLane lane, Throwable failure, int failures) {
         metrics.failed(reader, lane);
         LOG.atWarn()
                 .addKeyValue("reader", reader)
@@ -49,8 +47,7 @@ final class LaneCare implements Lane.Care {
                 .log("a handler failed; retrying the same records");
     }
 
-    @Override
-    public void handled(TopicLane lane, List<Fetched> poll) {
+    void handled(TopicLane lane, List<Fetched> poll) {
         if (!poll.isEmpty() && poll.get(0).sound()) {
             metrics.handled(reader, lane, poll.size(), poll.get(0).appendTime());
         }

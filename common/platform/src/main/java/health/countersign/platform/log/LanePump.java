@@ -87,6 +87,22 @@ final class LanePump {
         });
     }
 
+    /**
+     * Whether everything before this offset is handled. The last records of a lane may be marks that no reader sees:
+     * then only the position tells.
+     */
+    Future<Boolean> reached(TopicPartition partition, long end) {
+        boolean done = end
+                <= (lanes.containsKey(partition) ? lanes.get(partition).done().orElse(0) : 0);
+        return done || !isIdle(partition)
+                ? Future.succeededFuture(done)
+                : stream.position(partition).map(position -> position >= end && isIdle(partition));
+    }
+
+    boolean isIdle(TopicPartition partition) {
+        return !lanes.containsKey(partition) || lanes.get(partition).idle();
+    }
+
     Map<TopicPartition, Lane> lanes() {
         return lanes;
     }

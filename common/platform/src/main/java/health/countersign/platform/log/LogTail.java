@@ -4,6 +4,7 @@ import health.countersign.platform.operations.FatalErrors;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -102,10 +105,9 @@ final class LogTail {
     record News(List<ConsumerRecord<String, Fetched.Decoded>> records, long next) {}
 
     private final KafkaSettings settings;
-    private final Map<Object, Set<TopicPartition>> consumers = new HashMap<>();
+    private final Map<Semaphore, Set<TopicPartition>> consumers = new HashMap<>();
     private final Map<TopicPartition, Window> windows = new HashMap<>();
     private boolean running;
-    private long changes;
     private long aged = System.nanoTime();
 
     LogTail(KafkaSettings settings) {
@@ -115,9 +117,10 @@ final class LogTail {
     /**
      * From now on this consumer wants these lanes, instead of those that it wanted before.
      *
+     * @param consumer is released when one of them has news
      * @return whether there are several that want some, so that it is worth reading for all
      */
-    synchronized boolean want(Object consumer, Set<TopicPartition> lanes) {
+    synchronized boolean want(Semaphore consumer, Set<TopicPartition> lanes) {
         if (lanes.isEmpty()) {
             consumers.remove(consumer);
         } else {
@@ -132,34 +135,13 @@ final class LogTail {
         return running;
     }
 
-    synchronized void leave(Object consumer) {
+    synchronized void leave(Semaphore consumer) {
         consumers.remove(consumer);
     }
 
     /** What a lane has from this offset on; empty if that is not among what is held here. */
     synchronized Optional<News> from(TopicPartition lane, long offset) {
         return Optional.ofNullable(windows.get(lane)).flatMap(window -> window.from(offset));
-    }
-
-    /** How often something came; for {@link #await}. */
-    synchronized long changes() {
-        return changes;
-    }
-
-    /** Waits until more came than at that time, or for so long. */
-    synchronized void await(long seen, Duration most) throws InterruptedException {
-        long until = System.nanoTime() + most.toNanos();
-        long left = most.toMillis();
-        while (changes == seen && left > 0) {
-            wait(left);
-            left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
-        }
-    }
-
-    /** Lets nobody wait any more. */
-    synchronized void wake() {
-        changes++;
-        notifyAll();
     }
 
     private void run() {
@@ -170,11 +152,10 @@ final class LogTail {
                 } catch (RuntimeException e) {
                     LOG.atInfo().setCause(e).log("failed to read Kafka for all consumers; each reads for itself");
                     forget();
-                    await(changes(), RETRY);
+                    LockSupport.parkNanos(RETRY.toNanos());
                 }
             }
-        } catch (InterruptedException e) {
-            end();
+
         } catch (Error error) {
             end();
             FatalErrors.uncaught(error);
@@ -196,7 +177,7 @@ final class LogTail {
 
     private synchronized void forget() {
         windows.clear();
-        wake();
+        consumers.keySet().forEach(Semaphore::release);
     }
 
     private void read(RecordConsumer consumer) {
@@ -238,9 +219,12 @@ final class LogTail {
             ConsumerRecords<String, Fetched.Decoded> records, Map<TopicPartition, Long> positions) {
         long most = BYTES_OF_ALL_LANES / windows.size();
         positions.forEach((lane, next) -> windows.get(lane).add(records.records(lane), next, most));
-        if (!records.isEmpty()) {
-            wake();
-        }
+        Set<TopicPartition> news = records.partitions();
+        consumers.forEach((consumer, lanes) -> {
+            if (!Collections.disjoint(lanes, news)) {
+                consumer.release();
+            }
+        });
         if (System.nanoTime() - aged > KEPT_NANOS) {
             aged = System.nanoTime();
             windows.values().forEach(Window::age);

@@ -2,8 +2,6 @@ package health.countersign.platform.log;
 
 /** A record that can never be processed, whoever tries how often; it goes to the dead letters with this reason. */
 public final class PoisonException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final transient Position position;
     private final String reason;
 

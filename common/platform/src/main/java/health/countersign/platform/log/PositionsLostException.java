@@ -4,8 +4,6 @@ import java.util.Map;
 
 /** Records between the wanted positions and the oldest that the log still has are gone. */
 public final class PositionsLostException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final transient Map<TopicLane, Long> oldest;
 
     PositionsLostException(Map<TopicLane, Long> oldest) {

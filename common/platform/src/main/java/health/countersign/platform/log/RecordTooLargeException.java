@@ -2,8 +2,6 @@ package health.countersign.platform.log;
 
 /** Events that do not fit one record: nothing was appended, and trying again will not help. */
 public final class RecordTooLargeException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final int size;
 
     public RecordTooLargeException(int size) {

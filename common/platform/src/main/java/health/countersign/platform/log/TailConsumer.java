@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -26,6 +28,7 @@ final class TailConsumer extends RecordConsumer {
     private static final Duration OWN_FETCH = Duration.ofMillis(50);
 
     private final LogTail tail;
+    private final Semaphore bell = new Semaphore(0);
     /** Where each lane goes on that comes from the tail. */
     private final Map<TopicPartition, OffsetAndMetadata> followed = new HashMap<>();
     /** Lanes that the caller has paused. */
@@ -43,10 +46,10 @@ final class TailConsumer extends RecordConsumer {
     ConsumerRecords<String, Fetched.Decoded> records(Duration timeout) {
         long until = System.nanoTime() + timeout.toNanos();
         while (true) {
-            long seen = tail.changes();
-            ConsumerRecords<String, Fetched.Decoded> news = news();
-            if (!news.isEmpty()) {
-                return news;
+            bell.drainPermits();
+            ConsumerRecords<String, Fetched.Decoded> come = news();
+            if (!come.isEmpty()) {
+                return come;
             }
             Duration left = Duration.ofNanos(Math.max(0, until - System.nanoTime()));
             boolean fetches = fetches();
@@ -63,7 +66,7 @@ final class TailConsumer extends RecordConsumer {
             if (left.isZero()) {
                 return ConsumerRecords.empty();
             }
-            if (!fetches() && !pause(seen, left)) {
+            if (!fetches() && !pause(left)) {
                 return ConsumerRecords.empty();
             }
         }
@@ -83,9 +86,9 @@ final class TailConsumer extends RecordConsumer {
         return followed.isEmpty() || left.compareTo(OWN_FETCH) < 0 ? left : OWN_FETCH;
     }
 
-    private boolean pause(long seen, Duration left) {
+    private boolean pause(Duration left) {
         try {
-            tail.await(seen, left.compareTo(UPKEEP) < 0 ? left : UPKEEP);
+            boolean unused = bell.tryAcquire(Math.min(left.toNanos(), UPKEEP.toNanos()), TimeUnit.NANOSECONDS);
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -95,11 +98,8 @@ final class TailConsumer extends RecordConsumer {
 
     /** Whether some lane, or a lane that the group has yet to give, needs Kafka itself. */
     private boolean fetches() {
-        Set<TopicPartition> own = new HashSet<>(assignment());
-        boolean none = own.isEmpty();
-        own.removeAll(followed.keySet());
-        own.removeAll(held);
-        return none || !own.isEmpty();
+        Set<TopicPartition> own = assignment();
+        return own.isEmpty() || own.stream().anyMatch(lane -> !followed.containsKey(lane) && !held.contains(lane));
     }
 
     private ConsumerRecords<String, Fetched.Decoded> news() {
@@ -131,7 +131,7 @@ final class TailConsumer extends RecordConsumer {
     /** Lanes whose next record is in the tail, or is yet to come, are fetched no more. */
     private void follow() {
         Set<TopicPartition> lanes = assignment();
-        if (!tail.want(this, lanes)) {
+        if (!tail.want(bell, lanes)) {
             return;
         }
         for (TopicPartition lane : lanes) {
@@ -207,12 +207,12 @@ final class TailConsumer extends RecordConsumer {
     public void wakeup() {
         super.wakeup();
         woken = true;
-        tail.wake();
+        bell.release();
     }
 
     @Override
     public void close(CloseOptions options) {
-        tail.leave(this);
+        tail.leave(bell);
         super.close(options);
     }
 }

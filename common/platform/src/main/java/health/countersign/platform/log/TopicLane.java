@@ -1,9 +1,14 @@
 package health.countersign.platform.log;
 
 import health.countersign.domain.Event;
+import io.vertx.core.Future;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
@@ -29,6 +34,21 @@ public record TopicLane(Topic topic, int lane) {
 
     TopicPartition partition() {
         return new TopicPartition(topic.wire(), lane);
+    }
+
+    static Set<TopicPartition> partitions(Set<TopicLane> lanes) {
+        return lanes.stream().map(TopicLane::partition).collect(Collectors.toSet());
+    }
+
+    /** Those of these lanes for which, with their offset, the answer is yes. */
+    static Future<Set<TopicLane>> where(
+            Map<TopicLane, Long> offsets, BiFunction<TopicLane, Long, Future<Boolean>> question) {
+        Map<TopicLane, Future<Boolean>> answers = new HashMap<>();
+        offsets.forEach((lane, offset) -> answers.put(lane, question.apply(lane, offset)));
+        return Future.all(List.copyOf(answers.values()))
+                .map(all -> answers.keySet().stream()
+                        .filter(lane -> answers.get(lane).result())
+                        .collect(Collectors.toSet()));
     }
 
     static TopicLane of(TopicPartition partition) {

@@ -1,6 +1,5 @@
 package health.countersign.platform.log;
 
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Collection;
@@ -9,21 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
@@ -34,24 +29,20 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Makes the topics that are missing, and refuses to go on with topics that are not as they must be. It uses Kafka's own
- * admin client: that of Vert.x cannot leave the number of replicas to the brokers.
- */
+/** Makes the topics that are missing, and refuses to go on with topics that are not as they must be. */
 public final class Topics {
     private static final int SETTLE_ROUNDS = 150;
     private static final long SETTLE_MILLIS = 200;
     private static final Logger LOG = LoggerFactory.getLogger(Topics.class);
 
     private final Vertx vertx;
-    private final Admin admin;
-    private final Context context;
+    private final KafkaAdmin admin;
     private List<TopicPlan> plan;
 
-    private Topics(Vertx vertx, Admin admin, List<TopicPlan> plan) {
+    private Topics(Vertx vertx, KafkaAdmin admin, List<TopicPlan> plan) {
         this.vertx = vertx;
         this.admin = admin;
-        this.context = vertx.getOrCreateContext();
+
         this.plan = plan;
     }
 
@@ -64,12 +55,9 @@ public final class Topics {
      *     is missing and may not be made with these settings
      */
     public static Future<Void> create(Vertx vertx, KafkaSettings settings, int lanes) {
-        return vertx.executeBlocking(() -> Admin.create(settings.common()))
-                .compose(admin -> {
+        return KafkaAdmin.with(vertx, settings, admin -> {
                     Topics topics = new Topics(vertx, admin, TopicPlan.of(settings, lanes));
-                    return topics.createMissing()
-                            .compose(v -> topics.settle(SETTLE_ROUNDS))
-                            .eventually(() -> close(vertx, admin));
+                    return topics.createMissing().compose(v -> topics.settle(SETTLE_ROUNDS));
                 })
                 .recover(failure -> Future.failedFuture(AccessDenial.of(failure, settings)
                         .<Throwable>map(denial -> new IllegalStateException(denial.sentence(), failure))
@@ -78,58 +66,46 @@ public final class Topics {
 
     /** The ids that Kafka gave these topics when they were made: whoever makes them anew makes others. */
     public static Future<String> ids(Vertx vertx, KafkaSettings settings, Collection<Topic> topics) {
-        return vertx.executeBlocking(() -> Admin.create(settings.common())).compose(admin -> {
-            Topics asked = new Topics(vertx, admin, List.of());
-            return asked.future(admin.describeTopics(
-                                    topics.stream().map(Topic::wire).toList())
-                            .allTopicNames())
-                    .map(found -> found.values().stream()
-                            .map(topic -> topic.name() + " " + topic.topicId())
-                            .sorted()
-                            .collect(Collectors.joining("\n")))
-                    .eventually(() -> close(vertx, admin));
-        });
+        List<String> names = topics.stream().map(Topic::wire).toList();
+        return KafkaAdmin.with(
+                        vertx,
+                        settings,
+                        admin -> admin.ask(kafka -> kafka.describeTopics(names).allTopicNames()))
+                .map(found -> found.values().stream()
+                        .map(topic -> topic.name() + " " + topic.topicId())
+                        .sorted()
+                        .collect(Collectors.joining("\n")));
     }
 
     /** Whether this topic is there, and this client may do all this with it. */
     static Future<Boolean> allows(Vertx vertx, KafkaSettings settings, Topic topic, Set<AclOperation> operations) {
-        return vertx.executeBlocking(() -> Admin.create(settings.common())).compose(admin -> {
-            Topics asked = new Topics(vertx, admin, List.of());
-            DescribeTopicsOptions rights = new DescribeTopicsOptions().includeAuthorizedOperations(true);
-            return asked.future(admin.describeTopics(List.of(topic.wire()), rights)
-                            .topicNameValues()
-                            .get(topic.wire()))
-                    .map(found -> found.authorizedOperations().containsAll(operations))
-                    .recover(failure -> failure instanceof UnknownTopicOrPartitionException
-                                    || failure instanceof AuthorizationException
-                            ? Future.succeededFuture(false)
-                            : Future.failedFuture(failure))
-                    .eventually(() -> close(vertx, admin));
-        });
-    }
-
-    /** How far the members of a group have come in all that they share. */
-    static Future<Map<TopicPartition, OffsetAndMetadata>> doneBy(Vertx vertx, KafkaSettings settings, String group) {
-        return vertx.executeBlocking(() -> Admin.create(settings.common()))
-                .compose(admin -> new Topics(vertx, admin, List.of())
-                        .future(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
-                        .eventually(() -> close(vertx, admin)));
-    }
-
-    private static Future<Void> close(Vertx vertx, Admin admin) {
-        return vertx.executeBlocking(() -> {
-            admin.close();
-            return null;
-        });
+        DescribeTopicsOptions rights = new DescribeTopicsOptions().includeAuthorizedOperations(true);
+        List<String> name = List.of(topic.wire());
+        return KafkaAdmin.with(
+                        vertx,
+                        settings,
+                        admin -> admin.ask(
+                                kafka -> kafka.describeTopics(name, rights).allTopicNames()))
+                .map(found -> found.get(topic.wire()).authorizedOperations().containsAll(operations))
+                .recover(failure ->
+                        failure instanceof UnknownTopicOrPartitionException || failure instanceof AuthorizationException
+                                ? Future.succeededFuture(false)
+                                : Future.failedFuture(failure));
     }
 
     private Future<Void> createMissing() {
-        return future(admin.listTopics().names()).compose(existing -> {
+        return admin.ask(kafka -> kafka.listTopics().names()).compose(existing -> {
             List<TopicPlan> missing = plan.stream()
                     .filter(topic -> !existing.contains(topic.topic().wire()))
                     .toList();
             List<Future<Void>> created =
-                    admin.createTopics(missing.stream().map(Topics::described).toList()).values().values().stream()
+                    admin
+                            .client()
+                            .createTopics(
+                                    missing.stream().map(Topics::described).toList())
+                            .values()
+                            .values()
+                            .stream()
                             .map(this::createdByAnyone)
                             .toList();
             return Future.all(created)
@@ -157,7 +133,7 @@ public final class Topics {
     }
 
     private Future<Void> createdByAnyone(KafkaFuture<Void> creation) {
-        return future(creation)
+        return admin.ask(kafka -> creation)
                 .recover(failure -> failure instanceof TopicExistsException
                         ? Future.succeededFuture()
                         : Future.failedFuture(failure));
@@ -184,14 +160,17 @@ public final class Topics {
         List<ConfigResource> resources = names.stream()
                 .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
                 .toList();
-        return future(admin.describeTopics(names).allTopicNames())
-                .compose(found -> future(admin.describeConfigs(resources).all()).compose(configs -> {
-                    Map<String, Config> byName = new HashMap<>();
-                    configs.forEach((resource, config) -> byName.put(resource.name(), config));
-                    return partitions(found).allMatch(partition -> partition.leader() != null)
-                            ? requireNone(mismatches(found, byName::get)).compose(v -> amend(byName::get))
-                            : Future.failedFuture(new LeaderNotAvailableException("a partition has no leader"));
-                }));
+        return admin.ask(kafka -> kafka.describeTopics(names).allTopicNames())
+                .compose(found -> admin.ask(
+                                kafka -> kafka.describeConfigs(resources).all())
+                        .compose(configs -> {
+                            Map<String, Config> byName = new HashMap<>();
+                            configs.forEach((resource, config) -> byName.put(resource.name(), config));
+                            return partitions(found).allMatch(partition -> partition.leader() != null)
+                                    ? requireNone(mismatches(found, byName::get))
+                                            .compose(v -> amend(byName::get))
+                                    : Future.failedFuture(new LeaderNotAvailableException("a partition has no leader"));
+                        }));
     }
 
     private static Stream<TopicPartitionInfo> partitions(Map<String, TopicDescription> topics) {
@@ -235,7 +214,7 @@ public final class Topics {
             return Future.succeededFuture();
         }
         String words = words(changes);
-        return future(admin.incrementalAlterConfigs(changes).all())
+        return admin.ask(kafka -> kafka.incrementalAlterConfigs(changes).all())
                 .onSuccess(v -> LOG.atInfo().addKeyValue("topics", words).log("updated the settings of Kafka topics"))
                 .recover(failure -> {
                     LOG.atWarn()
@@ -261,12 +240,5 @@ public final class Topics {
                 ? Future.succeededFuture()
                 : Future.failedFuture(new IllegalStateException(
                         "Kafka topics have wrong settings: " + String.join("; ", mismatches)));
-    }
-
-    /** Kafka wraps what made a future fail, but not always. */
-    private <T> Future<T> future(KafkaFuture<T> future) {
-        return Future.fromCompletionStage(future.toCompletionStage(), context)
-                .recover(failure ->
-                        Future.failedFuture(failure instanceof CompletionException ? failure.getCause() : failure));
     }
 }

@@ -24,6 +24,11 @@ record Key(List<String> path) {
         return new Key(longer);
     }
 
+    Key suffixed(String suffix) {
+        int last = path.size() - 1;
+        return new Key(path.subList(0, last)).child(path.get(last) + suffix);
+    }
+
     String variable() {
         return PREFIX + String.join("_", path).toUpperCase(Locale.ROOT).replace('-', '_');
     }

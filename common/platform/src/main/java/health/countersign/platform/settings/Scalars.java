@@ -45,15 +45,11 @@ final class Scalars {
     }
 
     private static boolean isWord(Class<?> type) {
-        if (!type.isRecord()) {
-            return false;
-        }
         RecordComponent[] components = type.getRecordComponents();
-        return components.length == 1 && components[0].getType() == String.class && !hasDefault(components[0]);
-    }
-
-    private static boolean hasDefault(RecordComponent component) {
-        return component.isAnnotationPresent(Default.class);
+        return type.isRecord()
+                && components.length == 1
+                && components[0].getType() == String.class
+                && !components[0].isAnnotationPresent(Default.class);
     }
 
     private static Object word(Class<?> type, String text) {

@@ -4,8 +4,6 @@ import java.util.List;
 
 /** Settings cannot be used; names everything that is wrong with them, and what to do, at once. */
 public final class SettingsException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final transient List<String> problems;
 
     public SettingsException(List<String> problems) {

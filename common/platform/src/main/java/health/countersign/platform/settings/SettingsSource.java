@@ -62,7 +62,7 @@ final class SettingsSource {
 
     /** The setting that names the file of a secret, known from now on, also if the secret itself is set. */
     Key pointer(Key key) {
-        Key pointer = new Key(withSuffix(key.path()));
+        Key pointer = key.suffixed(IN_A_FILE);
         known.add(pointer.variable());
         known.add(pointer.inFile());
         return pointer;
@@ -126,11 +126,5 @@ final class SettingsSource {
                 unknownInFile(key, unknown);
             }
         });
-    }
-
-    private static List<String> withSuffix(List<String> path) {
-        List<String> words = new ArrayList<>(path);
-        words.set(words.size() - 1, words.get(words.size() - 1) + IN_A_FILE);
-        return words;
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.platform.table;
 
+import health.countersign.platform.log.KafkaAdmin;
 import health.countersign.platform.log.KafkaSettings;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -17,7 +18,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -47,7 +47,7 @@ public final class SharedTable {
     private long position;
 
     private SharedTable(TableTopic topic, KafkaSettings settings) {
-        this.context = topic.context();
+        this.context = topic.admin().context();
         this.topic = topic;
         Map<String, Object> transactional = settings.producer();
         transactional.put("transactional.id", topic.name());
@@ -58,9 +58,8 @@ public final class SharedTable {
 
     /** Creates the topic if it is missing, and reads it to its end. */
     public static Future<SharedTable> open(Vertx vertx, KafkaSettings settings, String name) {
-        Context context = vertx.getOrCreateContext();
-        return context.executeBlocking(() -> Admin.create(settings.common()), false)
-                .map(admin -> new SharedTable(new TableTopic(context, admin, name), settings))
+        return KafkaAdmin.open(vertx, settings)
+                .map(admin -> new SharedTable(new TableTopic(admin, name), settings))
                 .compose(table -> table.start(settings)
                         .map(table)
                         .recover(failure -> table.close().transform(closed -> Future.failedFuture(failure))));
@@ -181,7 +180,7 @@ public final class SharedTable {
                         () -> {
                             anybody.close();
                             leader.close();
-                            topic.admin().close(Duration.ZERO);
+                            topic.admin().client().close(Duration.ZERO);
                             return null;
                         },
                         false));

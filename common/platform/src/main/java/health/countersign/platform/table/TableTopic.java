@@ -1,25 +1,22 @@
 package health.countersign.platform.table;
 
+import health.countersign.platform.log.KafkaAdmin;
 import health.countersign.platform.log.KafkaSettings;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 
 /** The topic of a table: one partition, compacted. */
-record TableTopic(Context context, Admin admin, String name) {
+record TableTopic(KafkaAdmin admin, String name) {
     private static final String CLEANUP = "cleanup.policy";
     private static final String COMPACT = "compact";
 
@@ -39,13 +36,13 @@ record TableTopic(Context context, Admin admin, String name) {
         Optional<Short> copies =
                 Optional.of(settings.replication()).filter(count -> count > 0).map(Integer::shortValue);
         NewTopic topic = new NewTopic(name, Optional.of(1), copies).configs(config);
-        return future(admin.createTopics(List.of(topic)).all())
+        return admin.ask(kafka -> kafka.createTopics(List.of(topic)).all())
                 .recover(failure -> failure instanceof TopicExistsException ? check() : Future.failedFuture(failure));
     }
 
     private Future<Void> check() {
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
-        return future(admin.describeConfigs(List.of(topic)).values().get(topic))
+        return admin.ask(kafka -> kafka.describeConfigs(List.of(topic)).values().get(topic))
                 .compose(config -> COMPACT.equals(config.get(CLEANUP).value())
                         ? Future.succeededFuture()
                         : Future.failedFuture(
@@ -54,14 +51,8 @@ record TableTopic(Context context, Admin admin, String name) {
 
     /** The offset after the last record, be its transaction open or not. */
     Future<Long> end() {
-        return future(admin.listOffsets(Map.of(partition(), OffsetSpec.latest()))
+        return admin.ask(kafka -> kafka.listOffsets(Map.of(partition(), OffsetSpec.latest()))
                         .partitionResult(partition()))
                 .map(ListOffsetsResultInfo::offset);
-    }
-
-    private <T> Future<T> future(KafkaFuture<T> future) {
-        return Future.fromCompletionStage(future.toCompletionStage(), context)
-                .recover(failure ->
-                        Future.failedFuture(failure instanceof CompletionException ? failure.getCause() : failure));
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.platform.table;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -22,7 +23,8 @@ final class TableWriter {
     private final Context context;
     private final Map<String, Object> config;
     private final String topic;
-    private final ExecutorService caller = Executors.newSingleThreadExecutor(TableWriter::thread);
+    private final ExecutorService caller =
+            Executors.newSingleThreadExecutor(new DefaultThreadFactory("table-writer", true));
     private Producer<String, byte[]> producer;
     private boolean closed;
 
@@ -89,11 +91,5 @@ final class TableWriter {
         if (producer != null) {
             producer.close(Duration.ZERO);
         }
-    }
-
-    private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "table-writer");
-        thread.setDaemon(true);
-        return thread;
     }
 }

@@ -144,7 +144,7 @@ class EventConsumerIT {
             poll.records().forEach(recorded -> handled.add(SampleEvents.number(recorded)));
             return jam.future();
         };
-        Lane.Care care = new LaneCare(group, new LogMetrics(fixture.metrics), java.util.Optional.empty());
+        LaneCare care = new LaneCare(group, new LogMetrics(fixture.metrics), java.util.Optional.empty());
         Function<TopicLane, Lane> remembered = lane -> {
             lanes.add(new Lane(lane, handler, care, fixture.vertx));
             return lanes.get(lanes.size() - 1);

@@ -48,8 +48,6 @@ final class Acceptance {
 
     /** Nothing is wrong with the transaction, but it was not taken in. */
     static final class NotTakenException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         private final int status;
 
         NotTakenException(int status, String sentence) {

@@ -122,8 +122,6 @@ final class Parameters {
 
     /** A parameter that the API does not take. */
     static final class BadParameterException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         private final String name;
 
         BadParameterException(String name, String sentence) {

@@ -177,8 +177,6 @@ final class StoreFiles implements AutoCloseable {
 
     /** The disk, or what is on it, failed. */
     static final class StoreFailure extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         StoreFailure(RocksDBException cause) {
             super(cause.getMessage(), cause);
         }

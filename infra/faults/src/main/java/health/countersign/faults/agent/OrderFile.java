@@ -1,10 +1,9 @@
 package health.countersign.faults.agent;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import org.apache.commons.io.function.Uncheck;
 
 /** How an order reaches a program: a file, and another beside it with the order that the program follows. */
 public final class OrderFile {
@@ -40,20 +39,11 @@ public final class OrderFile {
     }
 
     private static String read(Path path) {
-        try {
-            return Files.exists(path) ? Files.readString(path) : "";
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Files.exists(path) ? Uncheck.get(() -> Files.readString(path)) : "";
     }
 
     private static void replace(Path path, String line) {
-        try {
-            Path next = path.resolveSibling(path.getFileName() + ".next");
-            Files.writeString(next, line);
-            Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Path next = path.resolveSibling(path.getFileName() + ".next");
+        Uncheck.run(() -> Files.move(Files.writeString(next, line), path, StandardCopyOption.ATOMIC_MOVE));
     }
 }

@@ -33,11 +33,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Copies what a run left behind into files: from the ledger's API, the topics, the services and the subscribers. */
+/**
+ * Copies what a run left behind into a folder,
+ * one object of JSON in a line each:
+ * {@code submissions.jsonl}, {@code streams/N.jsonl}, {@code lanes/N.jsonl} with the ledger's transactions as it gives
+ * them, {@code outcomes/N.jsonl} with the values of the topic, and {@code outcomes/N-before-loss.jsonl} if Kafka was
+ * lost, {@code losses.jsonl} with what was lost so far, {@code histories/ORGANIZATION-COPY.jsonl},
+ * {@code written.jsonl} with texts on the cards of patients with wishes, {@code sights.jsonl} with all that each copy
+ * of each service shows of these cards,
+ * {@code consortium.json}, and of a ledger whose chain can be proven also {@code pack.zip}.
+ */
 public final class EvidenceCollector {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -46,37 +53,37 @@ public final class EvidenceCollector {
     private static final Duration POLL = Duration.ofSeconds(1);
 
     private final World world;
-    private final EvidenceFolder folder;
+    private final Path folder;
 
     /** Not upgraded to HTTP/2: a long answer that comes during the upgrade was once read as frames. */
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    public EvidenceCollector(World world, EvidenceFolder folder) {
+    public EvidenceCollector(World world, Path folder) {
         this.world = world;
         this.folder = folder;
     }
 
     /** Everything that is no service's own: consortium, lanes, outcomes. */
     public void shared() throws IOException, InterruptedException {
-        Files.createDirectories(folder.directory());
-        Files.copy(world.files().consortium(), folder.consortium(), StandardCopyOption.REPLACE_EXISTING);
-        EvidenceFolder.write(
-                folder.losses(),
+        Files.createDirectories(folder);
+        Files.copy(world.files().consortium(), folder.resolve("consortium.json"), StandardCopyOption.REPLACE_EXISTING);
+        write(
+                "losses",
                 world.lost().stream()
                         .map(loss -> NODES.objectNode().put("loss", loss.name()))
                         .toList());
         List<String> lanes = world.folder().consortium().lanes();
         for (int lane = 0; lane < lanes.size(); lane++) {
-            EvidenceFolder.write(folder.lane(lane), transactions(lanes.get(lane)));
-            EvidenceFolder.write(folder.outcomes(lane), outcomes(lane));
+            write("lanes/" + lane, transactions(lanes.get(lane)));
+            write("outcomes/" + lane, outcomes(lane));
         }
     }
 
     /** What Kafka tells of the ends of changes, before it is lost. */
     public void outcomesBeforeLoss() throws IOException {
         for (int lane = 0; lane < world.folder().consortium().lanes().size(); lane++) {
-            EvidenceFolder.write(folder.outcomesBeforeLoss(lane), outcomes(lane));
+            write("outcomes/" + lane + "-before-loss", outcomes(lane));
         }
     }
 
@@ -86,7 +93,7 @@ public final class EvidenceCollector {
         List<List<ObjectNode>> told = List.of();
         while (System.nanoTime() - begun < CATCH_UP.toNanos()) {
             told = new ArrayList<>();
-            for (URI node : world.ledgerNodes()) {
+            for (URI node : world.shared().ledgerNodes()) {
                 told.add(transactions(node, lane));
             }
             if (told.stream().distinct().count() == 1) {
@@ -110,22 +117,9 @@ public final class EvidenceCollector {
     }
 
     private List<ObjectNode> outcomes(int lane) {
-        TopicPartition partition = new TopicPartition("countersign.outcomes.v1", lane);
-        List<ObjectNode> lines = new ArrayList<>();
-        Map<String, Object> reading = new HashMap<>(world.kafkaOperator());
-        reading.put("isolation.level", "read_committed");
-        try (KafkaConsumer<byte[], byte[]> consumer =
-                new KafkaConsumer<>(reading, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            consumer.assign(List.of(partition));
-            consumer.seekToBeginning(List.of(partition));
-            long end = consumer.endOffsets(List.of(partition)).get(partition);
-            while (consumer.position(partition) < end) {
-                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-                    lines.add(outcome(record));
-                }
-            }
-        }
-        return lines;
+        return world.shared().operator().read(Map.of(new TopicPartition("countersign.outcomes.v1", lane), 0L)).stream()
+                .map(EvidenceCollector::outcome)
+                .toList();
     }
 
     private static ObjectNode outcome(ConsumerRecord<byte[], byte[]> record) {
@@ -136,11 +130,11 @@ public final class EvidenceCollector {
 
     /** A pack as a user would write it, with contents of some of these cards, if the ledger's chain can be proven. */
     public void pack(Collection<String> cards) {
-        world.tendermint().ifPresent(tendermint -> {
+        world.shared().tendermint().ifPresent(tendermint -> {
             List<String> arguments = new ArrayList<>(List.of("export"));
             arguments.addAll(List.of("--dir", world.files().directory().toString()));
             arguments.addAll(List.of("--tendermint", tendermint.toString()));
-            arguments.addAll(List.of("--out", folder.pack().toString()));
+            arguments.addAll(List.of("--out", folder.resolve("pack.zip").toString()));
             cards.stream().sorted().limit(CARDS_IN_PACK).forEach(card -> arguments.addAll(List.of("--card", card)));
             int exit = CountersignMain.commandLine().execute(arguments.toArray(String[]::new));
             if (exit != 0) {
@@ -150,9 +144,7 @@ public final class EvidenceCollector {
     }
 
     public void submissions(List<Submission> submissions) throws IOException {
-        EvidenceFolder.write(
-                folder.submissions(),
-                submissions.stream().map(EvidenceCollector::line).toList());
+        write("submissions", submissions.stream().map(EvidenceCollector::line).toList());
     }
 
     private static ObjectNode line(Submission submission) {
@@ -177,27 +169,27 @@ public final class EvidenceCollector {
                         .put("change", note.change())
                         .put("card", note.card()));
             }
-            EvidenceFolder.write(folder.stream(n), lines);
+            write("streams/" + n, lines);
         }
     }
 
     /** The histories of these cards as every copy of every organization's service tells them. */
     public void histories(Replicas replicas, Set<String> cards) throws IOException {
         List<String> inTurn = List.copyOf(cards);
-        Map<Path, Future<List<Response>>> copies = new HashMap<>();
+        Map<String, Future<List<Response>>> copies = new HashMap<>();
         for (OrganizationId organization : replicas.organizations()) {
             List<RestClient> services = replicas.of(organization);
             for (int copy = 0; copy < services.size(); copy++) {
-                copies.put(folder.history(organization.value(), copy), histories(services.get(copy), inTurn));
+                copies.put("histories/" + organization + "-" + copy, histories(services.get(copy), inTurn));
             }
         }
-        for (Map.Entry<Path, Future<List<Response>>> copy : copies.entrySet()) {
+        for (Map.Entry<String, Future<List<Response>>> copy : copies.entrySet()) {
             List<Response> replies = copy.getValue().await();
             List<ObjectNode> lines = new ArrayList<>();
             for (int n = 0; n < replies.size(); n++) {
                 lines.add(history(inTurn.get(n), replies.get(n)));
             }
-            EvidenceFolder.write(copy.getKey(), lines);
+            write(copy.getKey(), lines);
         }
     }
 
@@ -210,16 +202,14 @@ public final class EvidenceCollector {
 
     /** These texts, and their cards as every copy of every service shows them, party or not. */
     public void sights(Replicas replicas, List<Written> written) throws IOException {
-        EvidenceFolder.write(
-                folder.written(),
-                written.stream().<ObjectNode>map(JSON::valueToTree).toList());
+        write("written", written.stream().<ObjectNode>map(JSON::valueToTree).toList());
         List<ObjectNode> lines = new ArrayList<>();
         for (String card : written.stream().map(Written::card).distinct().toList()) {
             for (OrganizationId organization : replicas.organizations()) {
                 lines.addAll(sights(organization, replicas.of(organization), card));
             }
         }
-        EvidenceFolder.write(folder.sights(), lines);
+        write("sights", lines);
     }
 
     private static List<ObjectNode> sights(OrganizationId organization, List<RestClient> copies, String card)
@@ -244,5 +234,11 @@ public final class EvidenceCollector {
                 "history",
                 JSON.readTree(reply.body() == null ? new byte[0] : reply.body().getBytes()));
         return line;
+    }
+
+    private void write(String name, List<ObjectNode> lines) throws IOException {
+        Path file = folder.resolve(name + ".jsonl");
+        Files.createDirectories(file.getParent());
+        Files.write(file, lines.stream().map(ObjectNode::toString).toList());
     }
 }

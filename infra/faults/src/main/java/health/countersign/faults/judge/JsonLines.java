@@ -2,13 +2,16 @@ package health.countersign.faults.judge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 
 /** Files of JSON, one value in a line. */
 final class JsonLines {
@@ -41,5 +44,13 @@ final class JsonLines {
         } catch (IOException junk) {
             return Optional.empty();
         }
+    }
+
+    /** Canonical JSON as docs/protocol.md has it, for what headers hold: no character above U+FFFF in names. */
+    static byte[] canonical(JsonNode value) {
+        return Uncheck.get(() -> JSON.writer()
+                        .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+                        .writeValueAsString(value))
+                .getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -1,12 +1,10 @@
 package health.countersign.faults.judge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -99,12 +97,11 @@ record Lane(List<Change> changes, List<Violation> violations) {
 
     /** As docs/protocol.md, Statements: SHA-256 of the statement of kind {@code change} over the header. */
     private static String changeId(JsonNode header) {
-        try {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            sha256.update("countersign/change/v1\0".getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(sha256.digest(Canonical.bytes(header)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return Hashing.sha256()
+                .newHasher()
+                .putString("countersign/change/v1\0", StandardCharsets.UTF_8)
+                .putBytes(JsonLines.canonical(header))
+                .hash()
+                .toString();
     }
 }

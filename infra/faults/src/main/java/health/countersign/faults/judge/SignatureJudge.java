@@ -4,7 +4,6 @@ import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import javax.tools.ToolProvider;
+import org.apache.commons.io.IOUtils;
 
 /**
  * I1: has the pack of a run judged by {@code infra/verify/Verify.java} in a process of its own. Where there is none, it
@@ -81,7 +81,7 @@ public final class SignatureJudge {
             for (Path lane : lanes) {
                 zip.putNextEntry(new ZipEntry("lanes/" + lane.getFileName()));
                 for (JsonNode transaction : JsonLines.read(lane)) {
-                    zip.write(Canonical.bytes(transaction));
+                    zip.write(JsonLines.canonical(transaction));
                     zip.write('\n');
                 }
                 zip.closeEntry();
@@ -99,9 +99,7 @@ public final class SignatureJudge {
     private static Path compile(Path directory) throws IOException {
         Files.createDirectories(directory);
         Path verifier = directory.resolve("Verify.java");
-        try (InputStream source = SignatureJudge.class.getResourceAsStream("/Verify.java")) {
-            Files.write(verifier, source.readAllBytes());
-        }
+        Files.write(verifier, IOUtils.resourceToByteArray("/Verify.java"));
         if (ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", verifier.toString()) != 0) {
             throw new IllegalStateException(verifier + " does not compile");
         }

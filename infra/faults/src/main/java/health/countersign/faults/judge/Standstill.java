@@ -2,6 +2,7 @@ package health.countersign.faults.judge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,14 +13,15 @@ import java.util.function.Predicate;
  * on the current version of what it corrected. So each had to be committed, or another one in its place. The changes of
  * one card after one loss.
  */
-record Standstill(String loss, String card) implements Comparable<Standstill> {
+record Standstill(String loss, String card) {
     /**
      * The cards that stand still, by what was sent.
      *
      * @param moved whether the ledger holds this change, or the one that was quicker
      */
     static List<Violation> judge(List<JsonNode> submissions, Predicate<String> moved) {
-        Map<Standstill, List<JsonNode>> sent = new TreeMap<>();
+        Map<Standstill, List<JsonNode>> sent =
+                new TreeMap<>(Comparator.comparing(Standstill::loss).thenComparing(Standstill::card));
         for (JsonNode line : submissions) {
             if (line.has("after")) {
                 sent.computeIfAbsent(
@@ -53,11 +55,5 @@ record Standstill(String loss, String card) implements Comparable<Standstill> {
                         line.path("author").asText(),
                         line.path("change").asText("never acknowledged"),
                         line.path("answer").asText());
-    }
-
-    @Override
-    public int compareTo(Standstill other) {
-        int byLoss = loss.compareTo(other.loss);
-        return byLoss == 0 ? card.compareTo(other.card) : byLoss;
     }
 }

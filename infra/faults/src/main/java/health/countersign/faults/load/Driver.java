@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Sends changes of every kind over many cards, several at a time; everything happens on one context. What is sent is a
@@ -52,75 +55,40 @@ public final class Driver {
     }
 
     /** A card that is open, as the driver knows it. */
-    private static final class Card {
-        private final String id;
-        private final String patient;
-        private final List<Finding> findings = new ArrayList<>();
-
-        Card(String id, String patient) {
-            this.id = id;
-            this.patient = patient;
-        }
-    }
+    private record Card(String id, String patient, List<Finding> findings) {}
 
     /** An entry with the ids of the changes that made its versions. */
     private record Finding(String id, List<String> versions) {}
 
     /** Opens so many cards, then sends changes until so many were sent in all; gives all of them in order. */
     public Future<List<Submission>> run(int openings, int changes) {
-        return parallel(openings, n -> open())
-                .compose(v -> parallel(changes - openings, n -> change()))
+        return parallel(openings, this::open)
+                .compose(v -> parallel(changes - openings, this::change))
                 .map(v -> List.copyOf(submissions));
     }
 
-    private Future<Void> parallel(int total, IntFunction<Future<Void>> task) {
-        Promise<Void> done = Promise.promise();
-        context.runOnContext(v -> new Lanes(total, task, done).begin());
-        return done.future();
+    /** A few tasks at a time until all are done. */
+    private Future<Void> parallel(int total, Supplier<Future<Void>> task) {
+        AtomicInteger left = new AtomicInteger(total);
+        Promise<Void> begun = Promise.promise();
+        context.runOnContext(begun::succeed);
+        return Future.all(Stream.generate(() -> begun.future().compose(v -> inTurn(left, task)))
+                        .limit(AT_A_TIME)
+                        .toList())
+                .mapEmpty();
     }
 
-    /** A few tasks at a time until all are done. */
-    private static final class Lanes {
-        private final int total;
-        private final IntFunction<Future<Void>> task;
-        private final Promise<Void> done;
-        private int begun;
-        private int ended;
-
-        Lanes(int total, IntFunction<Future<Void>> task, Promise<Void> done) {
-            this.total = total;
-            this.task = task;
-            this.done = done;
-        }
-
-        void begin() {
-            if (total <= 0) {
-                done.complete();
-            }
-            for (int n = 0; n < Math.min(AT_A_TIME, total); n++) {
-                next();
-            }
-        }
-
-        private void next() {
-            if (begun < total) {
-                task.apply(begun++).onComplete(v -> {
-                    ended++;
-                    if (ended == total) {
-                        done.complete();
-                    } else {
-                        next();
-                    }
-                });
-            }
-        }
+    private static Future<Void> inTurn(AtomicInteger left, Supplier<Future<Void>> task) {
+        return left.getAndDecrement() > 0
+                ? task.get().transform(ended -> inTurn(left, task))
+                : Future.succeededFuture();
     }
 
     private Future<Void> open() {
         String patient = UUID.randomUUID().toString();
         Change body = Change.of("opening").entry(FhirSamples.patient(patient));
         return send("open", author(), "/v1/cards", body).map(taken -> {
-            taken.ifPresent(accepted -> cards.add(new Card(accepted.card(), patient)));
+            taken.ifPresent(accepted -> cards.add(new Card(accepted.card(), patient, new ArrayList<>())));
             return null;
         });
     }

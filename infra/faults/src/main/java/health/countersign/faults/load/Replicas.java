@@ -32,7 +32,7 @@ public final class Replicas implements AutoCloseable {
     public Replicas(World world) {
         this.vertx = world.vertx();
         LocalTokens issuer = LocalTokens.of(world.files());
-        this.tokens = new Tokens(organization -> issuer.token(organization, "faults", Scopes.ALL));
+        this.tokens = new Tokens((organization, service) -> issuer.token(organization, "faults", Scopes.ALL));
         for (Running service : world.programs().of(ProgramKind.SERVICE)) {
             OrganizationId id = service.organization();
             services.computeIfAbsent(id, first -> new ArrayList<>())

@@ -1,10 +1,9 @@
 package health.countersign.faults.proxy;
 
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
@@ -61,28 +60,21 @@ public final class LedgerProxy {
     private void forward(HttpServerRequest request, boolean tell) {
         request.body()
                 .compose(body -> client.request(request.method(), target, LOOPBACK, request.uri())
-                        .compose(onward -> send(request, onward, body)))
+                        .compose(onward -> {
+                            pass(request.headers(), onward.headers());
+                            return onward.send(body);
+                        }))
                 .compose(answer -> answer.body().onSuccess(body -> {
                     if (tell) {
                         request.response().setStatusCode(answer.statusCode());
-                        answer.headers().forEach((name, value) -> {
-                            if (!OF_THE_CONNECTION.contains(name.toLowerCase(java.util.Locale.ROOT))) {
-                                request.response().putHeader(name, value);
-                            }
-                        });
+                        pass(answer.headers(), request.response().headers());
                         request.response().end(body);
                     }
                 }))
                 .onFailure(away -> request.connection().close());
     }
 
-    private static Future<io.vertx.core.http.HttpClientResponse> send(
-            HttpServerRequest request, HttpClientRequest onward, Buffer body) {
-        request.headers().forEach((name, value) -> {
-            if (!OF_THE_CONNECTION.contains(name.toLowerCase(java.util.Locale.ROOT))) {
-                onward.putHeader(name, value);
-            }
-        });
-        return onward.send(body);
+    private static void pass(MultiMap from, MultiMap to) {
+        OF_THE_CONNECTION.forEach(to.addAll(from)::remove);
     }
 }

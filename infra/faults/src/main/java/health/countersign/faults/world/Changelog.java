@@ -1,6 +1,9 @@
 package health.countersign.faults.world;
 
+import static com.google.common.util.concurrent.Futures.getUnchecked;
+
 import health.countersign.validator.stream.StreamsSettings;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,20 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** The topics in which Kafka Streams keeps the state of the validators. Blocks. */
 final class Changelog {
@@ -36,19 +33,20 @@ final class Changelog {
     private static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
     private static final Map<String, String> BUSY_CLEANER = Map.of("log.cleaner.backoff.ms", "200");
 
-    private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration AMPLE = Duration.ofDays(1);
 
     private final World world;
+    private final Operator operator;
 
     Changelog(World world) {
         this.world = world;
+        this.operator = world.shared().operator();
     }
 
     /** Deletes it; returns when Kafka knows nothing of it any more. */
     void delete() {
-        try (Admin admin = Admin.create(world.kafkaOperator())) {
-            get(admin.deleteTopics(topics(admin)).all());
+        try (Admin admin = Admin.create(operator.client())) {
+            getUnchecked(admin.deleteTopics(topics(admin)).all());
             while (!topics(admin).isEmpty()) {
                 world.vertx().timer(World.LOOK_AGAIN_MILLIS).await();
             }
@@ -57,9 +55,8 @@ final class Changelog {
 
     /** Up to where it is written. */
     Map<TopicPartition, Long> end() {
-        try (Admin admin = Admin.create(world.kafkaOperator());
-                KafkaConsumer<String, byte[]> consumer = consumer()) {
-            return consumer.endOffsets(partitions(admin));
+        try (Admin admin = Admin.create(operator.client())) {
+            return operator.ends(partitions(admin));
         }
     }
 
@@ -70,14 +67,16 @@ final class Changelog {
      */
     void forgetDeletions(Map<TopicPartition, Long> from, Traffic traffic) {
         Map<TopicPartition, Long> to = end();
-        try (Admin admin = Admin.create(world.kafkaOperator())) {
+        try (Admin admin = Admin.create(operator.client())) {
             Map<ConfigResource, Collection<AlterConfigOp>> before = inHaste(admin);
-            while (read(from, to).stream().anyMatch(record -> record.value() == null)) {
+            while (operator.read(from).stream()
+                    .anyMatch(record -> record.value() == null
+                            && record.offset() < to.get(new TopicPartition(record.topic(), record.partition())))) {
                 traffic.begin(AMPLE);
                 traffic.end();
                 world.vertx().timer(World.LOOK_AGAIN_MILLIS).await();
             }
-            get(admin.incrementalAlterConfigs(before).all());
+            getUnchecked(admin.incrementalAlterConfigs(before).all());
         }
     }
 
@@ -85,23 +84,9 @@ final class Changelog {
     void awaitMention(Map<TopicPartition, Long> from, Set<String> changes) {
         Set<String> missing = new HashSet<>(changes);
         while (!missing.isEmpty()) {
-            for (ConsumerRecord<String, byte[]> record : read(from, end())) {
-                missing.removeIf(record.key()::contains);
-            }
+            operator.read(from)
+                    .forEach(record -> missing.removeIf(new String(record.key(), StandardCharsets.UTF_8)::contains));
         }
-    }
-
-    private List<ConsumerRecord<String, byte[]>> read(Map<TopicPartition, Long> from, Map<TopicPartition, Long> to) {
-        List<ConsumerRecord<String, byte[]>> records = new ArrayList<>();
-        try (KafkaConsumer<String, byte[]> consumer = consumer()) {
-            consumer.assign(from.keySet());
-            from.forEach(consumer::seek);
-            while (to.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
-                consumer.poll(POLL).forEach(records::add);
-            }
-        }
-        records.removeIf(record -> record.offset() >= to.get(new TopicPartition(record.topic(), record.partition())));
-        return records;
     }
 
     /** Has Kafka clean these topics at once; gives what makes their settings what they were. */
@@ -112,12 +97,12 @@ final class Changelog {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
         Map<ConfigResource, Collection<AlterConfigOp>> back = new HashMap<>();
         Map<ConfigResource, Config> before =
-                get(admin.describeConfigs(haste.keySet()).all());
+                getUnchecked(admin.describeConfigs(haste.keySet()).all());
         haste.forEach((place, settings) -> {
             changes.put(place, set(settings));
             back.put(place, back(before.get(place), settings.keySet()));
         });
-        get(admin.incrementalAlterConfigs(changes).all());
+        getUnchecked(admin.incrementalAlterConfigs(changes).all());
         return back;
     }
 
@@ -138,34 +123,17 @@ final class Changelog {
     }
 
     private static List<String> topics(Admin admin) {
-        return get(admin.listTopics().names()).stream()
+        return getUnchecked(admin.listTopics().names()).stream()
                 .filter(name -> name.startsWith(StreamsSettings.APPLICATION) && name.endsWith("-changelog"))
                 .toList();
     }
 
     private static List<TopicPartition> partitions(Admin admin) {
         List<TopicPartition> partitions = new ArrayList<>();
-        get(admin.describeTopics(topics(admin)).allTopicNames())
+        getUnchecked(admin.describeTopics(topics(admin)).allTopicNames())
                 .forEach((topic, described) -> described
                         .partitions()
                         .forEach(partition -> partitions.add(new TopicPartition(topic, partition.partition()))));
         return partitions;
-    }
-
-    private KafkaConsumer<String, byte[]> consumer() {
-        Map<String, Object> reading = new HashMap<>(world.kafkaOperator());
-        reading.put("isolation.level", "read_committed");
-        return new KafkaConsumer<>(reading, new StringDeserializer(), new ByteArrayDeserializer());
-    }
-
-    private static <T> T get(KafkaFuture<T> future) {
-        try {
-            return future.get();
-        } catch (ExecutionException refused) {
-            throw new IllegalStateException("Kafka did not do what its operator asked for", refused);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        }
     }
 }

@@ -8,7 +8,6 @@ import health.countersign.app.consortium.ConsortiumFolder;
 import health.countersign.app.consortium.LaneOpening;
 import health.countersign.app.consortium.OrganizationFolder;
 import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.faults.plan.FaultKind;
 import health.countersign.faults.plan.Loss;
 import health.countersign.faults.proxy.LedgerProxy;
 import health.countersign.faults.proxy.TcpProxy;
@@ -19,18 +18,16 @@ import health.countersign.processes.FreePorts;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /** One broker and one ledger node of our own, each a process, reached through proxies only. */
-final class EmbeddedParts implements SharedParts {
+final class EmbeddedParts {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final Vertx vertx;
@@ -38,10 +35,9 @@ final class EmbeddedParts implements SharedParts {
     private final ProgramPorts programPorts;
     private final ConsortiumFolder folder;
     private final EmbeddedProcesses processes;
+
+    /** Of the broker, the ledger's API and its event stream; then of the proxies before these. */
     private final List<Integer> ports = FreePorts.take(6);
-    private TcpProxy log;
-    private TcpProxy ledgerStream;
-    private LedgerProxy ledgerApi;
 
     private EmbeddedParts(
             Vertx vertx,
@@ -67,7 +63,7 @@ final class EmbeddedParts implements SharedParts {
      *
      * @param environment variables of the process of a name
      */
-    static EmbeddedParts start(
+    static SharedParts start(
             Vertx vertx,
             ConsortiumFiles files,
             ProgramPorts programPorts,
@@ -75,111 +71,45 @@ final class EmbeddedParts implements SharedParts {
             throws IOException {
         EmbeddedParts parts = new EmbeddedParts(vertx, files, programPorts, environment);
         try {
-            parts.start();
-            return parts;
+            return parts.start();
         } catch (IOException | RuntimeException e) {
-            parts.close();
+            parts.processes.close();
             throw e;
         }
     }
 
-    private void start() throws IOException {
+    private SharedParts start() throws IOException {
         // The broker's and the ledger's own settings first, then those of everybody who comes through the proxies.
-        Backbone direct = backbone(brokerPort(), ledgerPort(), ledgerStreamPort());
+        Backbone direct = backbone(ports.get(0), ports.get(1), ports.get(2));
         folder.write(direct, programPorts);
         Backbone proxied = backbone(ports.get(3), ports.get(4), ports.get(5));
         for (OrganizationFolder organization : folder.organizations()) {
             organization.write(proxied, programPorts);
         }
-        log = TcpProxy.start(vertx, ports.get(3), brokerPort()).await();
-        ledgerApi = LedgerProxy.start(vertx, ports.get(4), ledgerPort()).await();
-        ledgerStream = TcpProxy.start(vertx, ports.get(5), ledgerStreamPort()).await();
+        TcpProxy log = TcpProxy.start(vertx, ports.get(3), ports.get(0)).await();
+        LedgerProxy api = LedgerProxy.start(vertx, ports.get(4), ports.get(1)).await();
+        TcpProxy stream = TcpProxy.start(vertx, ports.get(5), ports.get(2)).await();
         processes.start(folder, programPorts);
         LaneOpening.open(direct.ledger(), ConsortiumFounding.readGenesis(files.genesis()), PATIENCE);
+        return new SharedParts(
+                folder,
+                new Operator(Map.of("bootstrap.servers", proxied.brokers().get(0))),
+                List.of(direct.ledger().get(0).api()),
+                Optional.empty(),
+                List.of(Victim.of(processes.running().get(0))),
+                List.of(files.kafka().resolve("data")),
+                List.of(Victim.of(processes.running().get(1))),
+                List.of(api),
+                List.of(stream),
+                List.of(log),
+                EnumSet.allOf(Loss.class),
+                processes::close);
     }
 
     private static Backbone backbone(int kafka, int api, int stream) {
-        return new Backbone.Plain(
+        return Backbone.plain(
                 List.of("127.0.0.1:" + kafka),
                 List.of(new LedgerAddress(
                         URI.create("http://127.0.0.1:" + api), URI.create("ws://127.0.0.1:" + stream))));
-    }
-
-    private int brokerPort() {
-        return ports.get(0);
-    }
-
-    private int ledgerPort() {
-        return ports.get(1);
-    }
-
-    private int ledgerStreamPort() {
-        return ports.get(2);
-    }
-
-    @Override
-    public ConsortiumFolder folder() {
-        return folder;
-    }
-
-    /** Its address leads through the proxy. */
-    @Override
-    public Map<String, Object> operator() {
-        return Map.of("bootstrap.servers", "127.0.0.1:" + ports.get(3));
-    }
-
-    @Override
-    public List<URI> ledgerNodes() {
-        return List.of(URI.create("http://127.0.0.1:" + ledgerPort()));
-    }
-
-    @Override
-    public Optional<URI> tendermint() {
-        return Optional.empty();
-    }
-
-    @Override
-    public List<Victim> brokers() {
-        return List.of(Victim.of(processes.running().get(0)));
-    }
-
-    @Override
-    public List<Path> brokerDisks() {
-        return List.of(files.kafka().resolve("data"));
-    }
-
-    @Override
-    public List<Victim> ledgers() {
-        return List.of(Victim.of(processes.running().get(1)));
-    }
-
-    @Override
-    public List<LedgerProxy> ledgerApis() {
-        return List.of(ledgerApi);
-    }
-
-    @Override
-    public List<TcpProxy> ledgerStreams() {
-        return List.of(ledgerStream);
-    }
-
-    @Override
-    public List<TcpProxy> logs() {
-        return List.of(log);
-    }
-
-    @Override
-    public Set<FaultKind> kinds() {
-        return EnumSet.allOf(FaultKind.class);
-    }
-
-    @Override
-    public Set<Loss> losses() {
-        return EnumSet.allOf(Loss.class);
-    }
-
-    @Override
-    public void close() {
-        processes.close();
     }
 }

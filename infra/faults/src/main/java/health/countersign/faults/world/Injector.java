@@ -12,9 +12,9 @@ import health.countersign.faults.proxy.TcpProxy;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -50,12 +50,13 @@ public final class Injector implements AutoCloseable {
     private final Supervisor supervisor;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final ScheduledFuture<?> supervision;
-    private final List<RuntimeException> failures = new ArrayList<>();
+    private final List<RuntimeException> failures = new CopyOnWriteArrayList<>();
 
     public Injector(World world, long seed, Consumer<String> tell) {
         this.world = world;
         this.noise = new TopicNoise(
-                world.kafkaOperator(), world.folder().consortium().document().lanes());
+                world.shared().operator(),
+                world.folder().consortium().document().lanes());
         this.random = new Random(seed);
         this.tell = tell;
         this.supervisor = new Supervisor(world.programs().running(), tell);
@@ -78,9 +79,7 @@ public final class Injector implements AutoCloseable {
         try {
             task.run();
         } catch (RuntimeException e) { // the run cannot be judged; whoever waits is told
-            synchronized (failures) {
-                failures.add(e);
-            }
+            failures.add(e);
         }
     }
 
@@ -118,7 +117,7 @@ public final class Injector implements AutoCloseable {
 
     /** One at a time: the others could not go on without a majority. */
     private static Victim shared(List<Victim> all, PlannedFault fault) {
-        all.forEach(Victim::awaitReady);
+        Victim.all(all, Victim::awaitReady);
         return one(all, fault);
     }
 
@@ -129,29 +128,30 @@ public final class Injector implements AutoCloseable {
     }
 
     private void kill(PlannedFault fault, List<Victim> victims) {
-        victims.forEach(Victim::kill);
+        Victim.all(victims, Victim::kill);
         last(fault);
-        victims.forEach(Victim::restart);
+        Victim.all(victims, Victim::restart);
     }
 
     /** One of them, or all: then everybody loses a record who had it. */
     private void loseLogEnd(PlannedFault fault) {
         List<Victim> brokers = world.shared().brokers();
         List<Path> disks = world.shared().brokerDisks();
-        brokers.forEach(Victim::awaitReady);
+        Victim.all(brokers, Victim::awaitReady);
         int lost = fault.target() % 2 == 0 ? 1 : brokers.size();
         List<Integer> hit = IntStream.range(0, lost)
                 .map(n -> (fault.target() + n) % brokers.size())
                 .boxed()
                 .toList();
-        hit.forEach(broker -> brokers.get(broker).pause());
+        List<Victim> victims = hit.stream().map(brokers::get).toList();
+        Victim.all(victims, Victim::pause);
         List<DiskCopy> before =
                 hit.stream().map(broker -> DiskCopy.of(disks.get(broker))).toList();
-        hit.forEach(broker -> brokers.get(broker).resume());
+        Victim.all(victims, Victim::resume);
         last(fault);
-        hit.forEach(broker -> brokers.get(broker).kill());
+        Victim.all(victims, Victim::kill);
         before.forEach(DiskCopy::putRecordsBack);
-        hit.forEach(broker -> brokers.get(broker).restart());
+        Victim.all(victims, Victim::restart);
     }
 
     /**
@@ -236,9 +236,9 @@ public final class Injector implements AutoCloseable {
     }
 
     private void pause(PlannedFault fault, Victim victim) {
-        victim.pause();
+        victim.pause().run();
         last(fault);
-        victim.resume();
+        victim.resume().run();
     }
 
     private void ledger(PlannedFault fault, LedgerProxy.Mode mode) {
@@ -258,8 +258,8 @@ public final class Injector implements AutoCloseable {
     }
 
     private void awaitReady() {
-        world.shared().brokers().forEach(Victim::awaitReady);
-        world.shared().ledgers().forEach(Victim::awaitReady);
+        Victim.all(world.shared().brokers(), Victim::awaitReady);
+        Victim.all(world.shared().ledgers(), Victim::awaitReady);
         supervisor.awaitReady();
     }
 
@@ -280,10 +280,8 @@ public final class Injector implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        synchronized (failures) {
-            if (!failures.isEmpty()) {
-                throw new IllegalStateException("a fault could not be brought about", failures.get(0));
-            }
+        if (!failures.isEmpty()) {
+            throw new IllegalStateException("a fault could not be brought about", failures.get(0));
         }
     }
 }

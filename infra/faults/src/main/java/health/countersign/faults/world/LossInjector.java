@@ -9,7 +9,6 @@ import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topics;
 import health.countersign.platform.operations.WallClock;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -21,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.Uncheck;
 import org.apache.kafka.common.TopicPartition;
 
 /** Takes something away from a world for good, and starts the programs again. Blocks. */
@@ -76,11 +77,11 @@ public final class LossInjector {
         others.remove(absent);
         List<Victim> secondSigners = secondSigners();
         Map<TopicPartition, Long> before = changelog.end();
-        secondSigners.forEach(Victim::pause);
+        Victim.all(secondSigners, Victim::pause);
         Instant deadline = WallClock.system().instant().plus(QUORUM);
         changelog.awaitMention(before, traffic.begin(QUORUM));
         absent.process().process().terminate(STOP);
-        secondSigners.forEach(Victim::resume);
+        Victim.all(secondSigners, Victim::resume);
         traffic.end();
         changelog.forgetDeletions(before, traffic);
         makeOld(directory(absent));
@@ -132,13 +133,13 @@ public final class LossInjector {
         List<ProgramProcess> programs = world.programs().running();
         programs.forEach(each -> each.process().kill());
         for (Victim broker : world.shared().brokers()) {
-            broker.kill();
+            broker.kill().run();
             empty(world.files().kafka());
-            broker.restart();
-            broker.awaitReady();
+            broker.restart().run();
+            broker.awaitReady().run();
         }
-        KafkaSettings operator =
-                KafkaSettings.at(world.kafkaOperator().get("bootstrap.servers").toString());
+        KafkaSettings operator = KafkaSettings.at(
+                world.shared().operator().client().get("bootstrap.servers").toString());
         Topics.create(
                         world.vertx(),
                         operator,
@@ -185,17 +186,9 @@ public final class LossInjector {
     }
 
     /** What is in a directory before the directory. */
-    private static void all(Path directory, Action action) {
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                action.on(each);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private static void all(Path directory, IOConsumer<Path> action) {
+        try (Stream<Path> all = Uncheck.get(() -> Files.walk(directory))) {
+            all.sorted(Comparator.reverseOrder()).forEach(action.asConsumer());
         }
-    }
-
-    private interface Action {
-        void on(Path path) throws IOException;
     }
 }

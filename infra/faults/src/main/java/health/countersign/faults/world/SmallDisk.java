@@ -2,10 +2,10 @@ package health.countersign.faults.world;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.commons.io.function.Uncheck;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,11 +46,7 @@ final class SmallDisk {
 
     /** Makes room again. */
     void empty() {
-        try {
-            Files.deleteIfExists(filler);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Uncheck.run(() -> Files.deleteIfExists(filler));
     }
 
     /** What lay on it is gone with it. */

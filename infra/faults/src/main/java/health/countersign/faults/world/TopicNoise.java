@@ -1,23 +1,21 @@
 package health.countersign.faults.world;
 
+import com.google.common.util.concurrent.Futures;
 import health.countersign.platform.log.Topic;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Appends to topics what nobody meant to say: records again, and junk. Blocks. */
@@ -27,7 +25,6 @@ final class TopicNoise {
     private static final int LAST = 200;
     private static final int AGAIN = 40;
     private static final int LONGEST_KEY = 100_000;
-    private static final Duration POLL = Duration.ofSeconds(2);
     private static final List<byte[]> JUNK = List.of(
             new byte[0],
             new byte[] {0},
@@ -40,14 +37,12 @@ final class TopicNoise {
             "[".repeat(100_000).getBytes(StandardCharsets.UTF_8),
             ("{\"v\":1,\"events\":[{\"type\":\"" + "x".repeat(900_000) + "\"}]}").getBytes(StandardCharsets.UTF_8));
 
-    private final Map<String, Object> client = new HashMap<>();
+    private final Operator operator;
     private final int lanes;
 
-    TopicNoise(Map<String, Object> operator, int lanes) {
+    TopicNoise(Operator operator, int lanes) {
+        this.operator = operator;
         this.lanes = lanes;
-        client.putAll(operator);
-        client.put("max.request.size", 1_400_000);
-        client.put("max.block.ms", 60_000);
     }
 
     /** One piece of junk, chosen at random, in every lane of every topic. */
@@ -66,7 +61,7 @@ final class TopicNoise {
                 }
             }
         }
-        requireTaken(sent);
+        sent.forEach(Futures::getUnchecked);
     }
 
     /** Some of the last records of each topic of the flow, once more. */
@@ -80,47 +75,20 @@ final class TopicNoise {
                         record.topic(), record.partition(), record.key(), record.value(), record.headers())));
             }
         }
-        requireTaken(sent);
-    }
-
-    /** Closing a producer waits until everything is sent or has failed. */
-    private static void requireTaken(List<Future<RecordMetadata>> sent) {
-        for (Future<RecordMetadata> each : sent) {
-            try {
-                each.get();
-            } catch (ExecutionException refused) {
-                throw new IllegalStateException("the log did not take what was to disturb it", refused);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted", e);
-            }
-        }
+        sent.forEach(Futures::getUnchecked);
     }
 
     private List<ConsumerRecord<byte[], byte[]>> last() {
-        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-        Map<String, Object> reading = new HashMap<>(client);
-        reading.keySet().removeAll(List.of("max.request.size", "max.block.ms"));
-        reading.put("isolation.level", "read_committed");
-        try (KafkaConsumer<byte[], byte[]> consumer =
-                new KafkaConsumer<>(reading, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            List<TopicPartition> partitions = new ArrayList<>();
-            FLOW.forEach(topic -> {
-                for (int lane = 0; lane < lanes; lane++) {
-                    partitions.add(new TopicPartition(topic.wire(), lane));
-                }
-            });
-            consumer.assign(partitions);
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            ends.forEach((partition, end) -> consumer.seek(partition, Math.max(0, end - LAST)));
-            while (partitions.stream().anyMatch(each -> consumer.position(each) < ends.get(each))) {
-                consumer.poll(POLL).forEach(records::add);
-            }
-        }
-        return records;
+        Map<TopicPartition, Long> from = new HashMap<>(operator.ends(FLOW.stream()
+                .flatMap(topic -> IntStream.range(0, lanes).mapToObj(lane -> new TopicPartition(topic.wire(), lane)))
+                .toList()));
+        from.replaceAll((partition, end) -> Math.max(0, end - LAST));
+        return operator.read(from);
     }
 
     private KafkaProducer<byte[], byte[]> producer() {
+        Map<String, Object> client = new HashMap<>(operator.client());
+        client.put("max.request.size", 1_400_000);
         return new KafkaProducer<>(client, new ByteArraySerializer(), new ByteArraySerializer());
     }
 }

@@ -1,57 +1,52 @@
 package health.countersign.faults.world;
 
 import health.countersign.app.cluster.ProgramProcess;
+import health.countersign.bigchaindb.BigchainDbNode;
+import health.countersign.kafka.KafkaCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
 
-/** What can be taken away for a while. Methods block. */
-interface Victim {
-    String name();
-
-    /** As a power failure would. */
-    void kill();
-
-    /** Starts it again; returns at once. */
-    void restart();
-
-    /** Waits until it serves as it did before. */
-    void awaitReady();
-
-    /** Stops its time: it keeps its connections and answers nobody. */
-    void pause();
-
-    /** Lets it go on after {@link #pause}. */
-    void resume();
+/**
+ * What can be taken away for a while. Each step blocks.
+ *
+ * @param kill as a power failure would
+ * @param restart returns at once
+ * @param awaitReady until it serves as it did before
+ * @param pause stops its time: it keeps its connections and answers nobody
+ */
+record Victim(Runnable kill, Runnable restart, Runnable awaitReady, Runnable pause, Runnable resume) {
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
 
     static Victim of(ProgramProcess program) {
-        return new Victim() {
-            @Override
-            public String name() {
-                return program.name();
-            }
+        return new Victim(
+                () -> program.process().kill(),
+                program::restart,
+                program::awaitReady,
+                () -> program.process().pause(),
+                () -> program.process().resume());
+    }
 
-            @Override
-            public void kill() {
-                program.process().kill();
-            }
+    static Victim of(BigchainDbNode node) {
+        return new Victim(node::kill, node::start, () -> node.awaitReady(PATIENCE), node::pause, node::resume);
+    }
 
-            @Override
-            public void restart() {
-                program.restart();
-            }
-
-            @Override
-            public void awaitReady() {
-                program.awaitReady();
-            }
-
-            @Override
-            public void pause() {
-                program.process().pause();
-            }
-
-            @Override
-            public void resume() {
-                program.process().resume();
-            }
+    /** A broker is ready when it has a copy of everything again. */
+    static Victim of(KafkaCluster cluster, int broker) {
+        Runnable ready = () -> {
+            cluster.awaitServing(PATIENCE);
+            cluster.awaitInSync(PATIENCE);
         };
+        return new Victim(
+                () -> cluster.kill(broker),
+                () -> cluster.restart(broker),
+                ready,
+                () -> cluster.pause(broker),
+                () -> cluster.resume(broker));
+    }
+
+    /** Takes one step with each of them. */
+    static void all(List<Victim> victims, Function<Victim, Runnable> step) {
+        victims.stream().map(step).forEach(Runnable::run);
     }
 }

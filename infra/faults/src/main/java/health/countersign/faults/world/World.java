@@ -5,22 +5,19 @@ import health.countersign.app.cluster.Copies;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.ConsortiumFolder;
 import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.app.laptop.FreeProgramPorts;
+import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.domain.OrganizationId;
 import health.countersign.faults.agent.Follower;
 import health.countersign.faults.agent.OrderFile;
-import health.countersign.faults.plan.FaultKind;
 import health.countersign.faults.plan.Loss;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -47,7 +44,7 @@ public final class World implements AutoCloseable {
 
     private final Vertx vertx = Vertx.vertx();
     private final ConsortiumFiles files;
-    private final ProgramPorts programPorts = new FreeProgramPorts();
+    private final ProgramPorts programPorts = LaptopPorts.anyFree();
     private final ConsortiumProcesses programs;
     private final ProgramClasses classes;
     private final List<SmallDisk> disks = new ArrayList<>();
@@ -135,18 +132,8 @@ public final class World implements AutoCloseable {
     }
 
     /** What all organizations share. */
-    SharedParts shared() {
+    public SharedParts shared() {
         return shared;
-    }
-
-    /** What can be done to it. */
-    public Set<FaultKind> possibleFaults() {
-        return shared.kinds();
-    }
-
-    /** What can be lost in it for good. */
-    public Set<Loss> possibleLosses() {
-        return shared.losses();
     }
 
     /** What was lost in it for good, in this run or an earlier one. */
@@ -157,21 +144,6 @@ public final class World implements AutoCloseable {
     /** Where one organization's service and validator keep what they write. */
     List<SmallDisk> disks() {
         return disks;
-    }
-
-    /** The ledger nodes themselves, for who only looks. */
-    public List<URI> ledgerNodes() {
-        return shared.ledgerNodes();
-    }
-
-    /** Where a node of the ledger proves what was committed, if its chain can be proven. */
-    public Optional<URI> tendermint() {
-        return shared.tendermint();
-    }
-
-    /** For Kafka's clients: somebody whom brokers refuse nothing. */
-    public Map<String, Object> kafkaOperator() {
-        return shared.operator();
     }
 
     /** Ends every process. */
@@ -188,7 +160,7 @@ public final class World implements AutoCloseable {
     private void end() {
         programs.close();
         if (shared != null) {
-            shared.close();
+            shared.stop().run();
         }
         vertx.close().await();
         disks.forEach(SmallDisk::unmount);

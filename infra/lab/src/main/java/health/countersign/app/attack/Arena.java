@@ -1,64 +1,120 @@
 package health.countersign.app.attack;
 
+import health.countersign.app.attack.Attack.Result;
 import health.countersign.app.client.Accepted;
 import health.countersign.app.client.Outcomes.Outcome;
-import health.countersign.app.verify.LedgerAudit;
-import health.countersign.app.verify.LedgerReport;
-import health.countersign.client.Change;
-import health.countersign.client.ProblemException;
 import health.countersign.client.Response;
+import health.countersign.domain.BatchCondition;
+import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
+import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Event.BatchDrafted;
+import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
-import health.countersign.ledger.Ed25519;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.Signature;
+import health.countersign.ledger.Draft;
+import health.countersign.ledger.LedgerException.LedgerRefused;
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.Topic;
 import io.vertx.core.Future;
-import java.util.UUID;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Where attacks take place.
  *
  * @param victim a card with some committed changes
  */
-public record Arena(ConsortiumClients clients, Cast cast, Forge forge, Witness witness, Victim victim) {
+public record Arena(ConsortiumClients clients, Cast cast, EventLog log, Forge forge, Witness witness, Victim victim) {
     /** On a cluster that has just lost a broker and a ledger node, a change may take half a minute. */
     private static final long PATIENCE_SECONDS = 120;
 
     /** Waits a bounded time. */
     public <T> T await(Future<T> future) throws TimeoutException {
-        return await(future, PATIENCE_SECONDS);
-    }
-
-    static <T> T await(Future<T> future, long seconds) throws TimeoutException {
-        return future.await(seconds, TimeUnit.SECONDS);
+        return future.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
     int lane(CardId card) {
         return card.lane(clients.consortium().document().lanes());
     }
 
-    /** What a service answers to a change, tried again only while it says so. */
-    Future<Response> submit(OrganizationId author, String card, Change change) {
-        String key = UUID.randomUUID().toString();
-        return clients.retrying().send(() -> clients.members().submit(author, card, change, key));
-    }
-
     /** What becomes of a change that a service must take. */
-    Future<Outcome> outcome(Response reply) {
-        return reply.isSuccess()
-                ? clients.outcomes().of(Accepted.of(reply).change())
-                : Future.failedFuture(new ProblemException(reply.problem()));
+    Outcome outcome(Future<Response> sent) throws TimeoutException {
+        return await(
+                Accepted.success(sent).map(Accepted::of).map(Accepted::change).compose(clients.outcomes()::of));
     }
 
     /** Whether a good change of the victim's card still comes through. */
     boolean goodChangeCommits() throws TimeoutException {
-        Response reply = await(submit(cast.author(), victim.card().value(), victim.goodChange()));
-        return await(outcome(reply)).isCommitted();
+        return outcome(clients.submit(cast.author(), victim.card().value(), victim.goodChange()))
+                .isCommitted();
     }
 
-    /** What an auditor finds on the ledger. */
-    LedgerReport audit() throws TimeoutException {
-        return await(new LedgerAudit(clients.vertx(), clients.consortium(), clients.ledger(), Ed25519.preferred())
-                .run(stage -> {}));
+    /** Puts a draft into the log, as a dishonest validator; held off if all object for this and nobody signs. */
+    Result offer(int lane, EndorsedChange change, BatchCondition condition) throws TimeoutException {
+        Draft draft = await(forge.draft(lane, List.of(change)));
+        await(log.append(
+                Topic.BATCHES, lane, String.valueOf(lane), List.of(new BatchDrafted(draft.position(), draft.text()))));
+        Set<OrganizationId> everybody = clients.consortium().document().organizations().stream()
+                .map(Organization::id)
+                .collect(Collectors.toSet());
+        await(witness.objections(draft.position(), condition, everybody));
+        return Result.held("all %d members objected and none sealed: %s, %s"
+                .formatted(everybody.size(), condition.wire(), condition.sentence()));
+    }
+
+    /** The change that brought the victim's finding, as the ledger holds it. */
+    EndorsedChange finding() throws TimeoutException {
+        return await(forge.committed(victim.transaction(), victim.finding()));
+    }
+
+    /** A well-formed change of the victim's card, of which nobody has ever seen the content. */
+    Proposal unseen(Bytes ciphertext) throws TimeoutException {
+        return forge.proposal(
+                victim.card(),
+                cast.author(),
+                victim.opening(),
+                ciphertext,
+                finding().header());
+    }
+
+    /** The next transaction of the victim's lane with this change, not yet signed. */
+    Draft draft(EndorsedChange change) throws TimeoutException {
+        return await(forge.draft(lane(victim.card()), List.of(change)));
+    }
+
+    /** Sends a draft to the ledger with these signatures, right or wrong; gives its class of error, if it refuses. */
+    Optional<String> refusal(Draft draft, Function<OrganizationId, Signature> signature) throws TimeoutException {
+        Map<OrganizationId, Signature> all = clients.consortium().document().organizations().stream()
+                .map(Organization::id)
+                .collect(Collectors.toMap(id -> id, signature));
+        try {
+            await(clients.ledger()
+                    .post(forge.transactions()
+                            .assemble(draft, all, (key, message, given) -> true)
+                            .transaction()
+                            .orElseThrow()));
+            return Optional.empty();
+        } catch (LedgerRefused refused) {
+            return Optional.of(refused.error());
+        }
+    }
+
+    /** Held off if the service refuses the change, or it is not committed. */
+    Result mustFail(Future<Response> sent) throws TimeoutException {
+        Response reply = await(sent);
+        if (!reply.isSuccess()) {
+            return Result.held(reply.problem().toString());
+        }
+        Outcome outcome = outcome(sent);
+        List<String> refusals = clients.outcomes().refusals(Accepted.of(reply).change());
+        return new Result(!outcome.isCommitted(), "%s: %s %s".formatted(outcome.step(), outcome.code(), refusals));
     }
 }

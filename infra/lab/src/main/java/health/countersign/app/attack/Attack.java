@@ -1,15 +1,29 @@
 package health.countersign.app.attack;
 
 /** One way to cheat; blocks while it is tried. */
-public interface Attack {
-    /** What it is called. */
-    String name();
+public abstract class Attack {
+    private final String name;
+    private final String does;
+    private final String mustHappen;
+
+    Attack(String name, String does, String mustHappen) {
+        this.name = name;
+        this.does = does;
+        this.mustHappen = mustHappen;
+    }
+
+    public String name() {
+        return name;
+    }
 
     /** What the attacker does. */
-    String does();
+    public String does() {
+        return does;
+    }
 
-    /** What must happen. */
-    String mustHappen();
+    public String mustHappen() {
+        return mustHappen;
+    }
 
     /**
      * Tries it.
@@ -17,7 +31,7 @@ public interface Attack {
      * @return what was seen; one that shows no effect within a bounded time has not been held off
      * @throws Exception if it could not be carried out, which counts as not held off
      */
-    Result run(Arena arena) throws Exception;
+    abstract Result run(Arena arena) throws Exception;
 
     /**
      * How it went.
@@ -25,7 +39,7 @@ public interface Attack {
      * @param held whether it was refused or flagged as it must be
      * @param reason what was seen
      */
-    record Result(boolean held, String reason) {
+    public record Result(boolean held, String reason) {
         static Result held(String reason) {
             return new Result(true, reason);
         }

@@ -1,6 +1,5 @@
 package health.countersign.app.attack;
 
-import health.countersign.platform.log.EventLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,22 +9,17 @@ import java.util.function.BiConsumer;
 /** All attacks, one after the other. */
 public final class Attacks {
     private final DishonestSeals dishonestSeals = new DishonestSeals();
-    private final List<Attack> all;
-
-    /** @param log for those who write to topics */
-    public Attacks(EventLog log) {
-        all = List.of(
-                new TooFewSigners(log),
-                new ForgedApproval(log),
-                new ApprovalAsSeal(),
-                new StaleBase(),
-                new ReplayedProposal(log),
-                new PhantomClaim(),
-                new DoublePayment(),
-                new WrongLane(log),
-                new StraightToLedger(),
-                dishonestSeals);
-    }
+    private final List<Attack> all = List.of(
+            new TooFewSigners(),
+            new ForgedApproval(),
+            new ApprovalAsSeal(),
+            new StaleBase(),
+            new ReplayedProposal(),
+            new PhantomClaim(),
+            new DoublePayment(),
+            new WrongLane(),
+            new StraightToLedger(),
+            dishonestSeals);
 
     /** What happened, attack by attack. */
     public record Report(List<Attack> attacks, List<Attack.Result> results) {

@@ -9,9 +9,6 @@ import java.util.List;
 
 /** Who plays which part, by the roles that a consortium gives: the demo needs all of them, others only some. */
 public record Cast(ConsortiumDocument document) {
-    public static Cast of(ConsortiumDocument document) {
-        return new Cast(document);
-    }
 
     public List<OrganizationId> medical() {
         return withRole("medical");

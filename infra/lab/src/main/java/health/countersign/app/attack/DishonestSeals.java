@@ -17,22 +17,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
 /** A majority of members seals a batch with a change that nobody approved, and the ledger cannot but take it. */
-final class DishonestSeals implements Attack {
+final class DishonestSeals extends Attack {
     private String flawed = "";
 
-    @Override
-    public String name() {
-        return "a batch sealed by dishonest members";
-    }
-
-    @Override
-    public String does() {
-        return "three members seal a batch with a change that nobody approved; the ledger cannot but take it";
-    }
-
-    @Override
-    public String mustHappen() {
-        return "everybody sees that the change lacks its quorum, nobody applies it, and the lane goes on after it";
+    DishonestSeals() {
+        super(
+                "a batch sealed by dishonest members",
+                "three members seal a batch with a change that nobody approved; the ledger cannot but take it",
+                "everybody sees that the change lacks its quorum, nobody applies it, and the lane goes on after it");
     }
 
     /** The change that must be found wanting on the ledger for ever; empty before the attack. */
@@ -41,14 +33,9 @@ final class DishonestSeals implements Attack {
     }
 
     @Override
-    public Result run(Arena arena) throws Exception {
-        Victim victim = arena.victim();
-        Forge forge = arena.forge();
-        EndorsedChange like = arena.await(forge.committed(victim.transaction(), victim.finding()));
-        Proposal proposal =
-                forge.proposal(victim.card(), arena.cast().author(), victim.opening(), forge.garbage(), like.header());
-        int lane = arena.lane(victim.card());
-        Draft draft = arena.await(forge.draft(lane, List.of(new EndorsedChange(proposal, List.of(), List.of()))));
+    Result run(Arena arena) throws Exception {
+        Proposal proposal = arena.unseen(arena.forge().garbage());
+        Draft draft = arena.draft(new EndorsedChange(proposal, List.of(), List.of()));
         Transaction tx = sealed(arena, draft);
         arena.await(arena.clients().ledger().post(tx));
         flawed = proposal.id().hex();
@@ -79,8 +66,7 @@ final class DishonestSeals implements Attack {
         if (!arena.goodChangeCommits()) {
             return Result.succeeded("nothing commits after it");
         }
-        return arena.audit().lanes().stream()
-                .flatMap(lane -> lane.flaws().stream())
+        return arena.await(arena.clients().audit()).flaws().stream()
                 .filter(flaw -> flaw.change().equals(Optional.of(proposal.id().hex())))
                 .filter(flaw -> flaw.code().equals(BatchCondition.QUORUM.wire()))
                 .map(Flaw::line)

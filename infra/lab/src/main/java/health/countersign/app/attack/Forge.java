@@ -8,7 +8,6 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ContentReference;
-import health.countersign.domain.Digest;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Header;
 import health.countersign.domain.Nonce;
@@ -28,13 +27,13 @@ import health.countersign.member.keys.KeyDirectory;
 import health.countersign.member.keys.OrganizationKeys;
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Makes what dishonest members would make with their own keys. */
 public final class Forge {
@@ -45,7 +44,6 @@ public final class Forge {
     private final ConsortiumDocument document;
     private final LaneTransactions transactions;
     private final InstantSource clock;
-    private final SecureRandom random = new SecureRandom();
     private final Map<OrganizationId, OrganizationKeys> keys = new HashMap<>();
 
     /** Reads the keys of all members: anyone of them may turn out dishonest. */
@@ -80,13 +78,14 @@ public final class Forge {
                 Section.MEDICAL,
                 author,
                 Parties.ALL,
-                List.of(new Touch(new TouchKey(Digest.of(random(HASH)).hex().substring(0, HASH)), Optional.empty())),
+                List.of(new Touch(
+                        new TouchKey(Bytes.random(HASH).digest().hex().substring(0, HASH)), Optional.empty())),
                 List.of(requires),
-                Digest.of(random(HASH)),
+                Bytes.random(HASH).digest(),
                 new ContentReference(ciphertext.digest(), like.content().key()),
                 document.terms(Section.MEDICAL).orElseThrow().policy().text(),
                 clock.instant().plus(Duration.ofMinutes(10)),
-                Nonce.of(random(HALF_HASH)));
+                Nonce.of(Bytes.random(HALF_HASH).array()));
         return new Proposal(header, approvalKey(author).sign(Proposal.signedBytes(header)));
     }
 
@@ -98,15 +97,15 @@ public final class Forge {
                 proposal.id(), name, basis, List.of(), approvalKey(signer).sign(bytes));
     }
 
-    /** Bytes that nobody can decrypt to anything. */
-    Bytes garbage() {
-        return Bytes.of(random(512));
+    /** With true approvals of these organizations. */
+    EndorsedChange approved(Proposal proposal, OrganizationId... by) {
+        return new EndorsedChange(
+                proposal, Stream.of(by).map(id -> approval(proposal, id, id)).toList(), List.of());
     }
 
-    byte[] random(int length) {
-        byte[] bytes = new byte[length];
-        random.nextBytes(bytes);
-        return bytes;
+    /** Bytes that nobody can decrypt to anything. */
+    Bytes garbage() {
+        return Bytes.random(512);
     }
 
     /** The next transaction of a lane with these changes, without seals. */

@@ -1,48 +1,30 @@
 package health.countersign.app.attack;
 
-import health.countersign.app.client.Accepted;
 import health.countersign.app.client.Outcomes.Outcome;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 
 /** A finding that was corrected meanwhile is corrected by somebody who has not seen that. */
-final class StaleBase implements Attack {
-    @Override
-    public String name() {
-        return "a stale base";
+final class StaleBase extends Attack {
+    StaleBase() {
+        super(
+                "a stale base",
+                "a finding is corrected twice, both times naming its first version as the one that was seen",
+                "the first correction is committed, the second refused as stale");
     }
 
     @Override
-    public String does() {
-        return "a finding is corrected twice, both times naming its first version as the one that was seen";
-    }
-
-    @Override
-    public String mustHappen() {
-        return "the first correction is committed, the second refused as stale";
-    }
-
-    @Override
-    public Result run(Arena arena) throws Exception {
-        Outcome first = arena.await(arena.outcome(arena.await(correct(arena, 61))));
+    Result run(Arena arena) throws Exception {
+        Outcome first = arena.outcome(correct(arena, 61));
         if (!first.isCommitted()) {
             return Result.succeeded("the honest correction was not committed: " + first.code());
         }
-        Response second = arena.await(correct(arena, 62));
-        if (!second.isSuccess()) {
-            return Result.held(second.problem().toString());
-        }
-        Outcome outcome = arena.await(arena.outcome(second));
-        String seen = "%s: %s %s"
-                .formatted(
-                        outcome.step(),
-                        outcome.code(),
-                        arena.clients().outcomes().refusals(Accepted.of(second).change()));
-        return outcome.isCommitted() ? Result.succeeded(seen) : Result.held(seen);
+        return arena.mustFail(correct(arena, 62));
     }
 
-    private static io.vertx.core.Future<Response> correct(Arena arena, double value) {
+    private static Future<Response> correct(Arena arena, double value) {
         Victim victim = arena.victim();
         Change change = Change.of("correction")
                 .entry(FhirSamples.observation(victim.findingId(), victim.patient(), value))
@@ -52,6 +34,6 @@ final class StaleBase implements Attack {
                                 .put(
                                         "Observation/" + victim.findingId(),
                                         victim.finding().hex()));
-        return arena.submit(arena.cast().author(), victim.card().value(), change);
+        return arena.clients().submit(arena.cast().author(), victim.card().value(), change);
     }
 }

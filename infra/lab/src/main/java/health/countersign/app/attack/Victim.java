@@ -3,14 +3,12 @@ package health.countersign.app.attack;
 import health.countersign.app.client.Accepted;
 import health.countersign.app.client.Outcomes.Outcome;
 import health.countersign.client.Change;
-import health.countersign.client.ProblemException;
 import health.countersign.client.Response;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import java.util.UUID;
 
 /**
  * The card of an invented patient with a visit, a finding and a claim, all of them committed.
@@ -55,9 +53,8 @@ public record Victim(
         }
 
         Future<Victim> make() {
-            String key = UUID.randomUUID().toString();
             Change opening = Change.of("new patient").entry(FhirSamples.patient(patient));
-            return taken(clients.retrying().send(() -> clients.members().open(cast.author(), opening, key)))
+            return clients.open(cast.author(), opening)
                     .compose(opened -> send(cast.author(), opened, change(FhirSamples.encounter(visit, patient)))
                             .compose(visited -> withVisit(opened, visited)));
         }
@@ -65,15 +62,14 @@ public record Victim(
         private Future<Victim> withVisit(Accepted opened, Accepted visited) {
             Future<Accepted> found = send(cast.author(), opened, change(FhirSamples.observation(finding, patient, 60)));
             Future<Buffer> citation = committed(visited)
-                    .compose(v -> clients.retrying()
-                            .send(() -> clients.members()
-                                    .citation(
-                                            cast.author(),
-                                            cast.billing(),
-                                            opened.card(),
-                                            visited.change(),
-                                            "Encounter/" + visit))
-                            .compose(Making::done)
+                    .compose(v -> Accepted.success(clients.retrying()
+                                    .send(() -> clients.members()
+                                            .citation(
+                                                    cast.author(),
+                                                    cast.billing(),
+                                                    opened.card(),
+                                                    visited.change(),
+                                                    "Encounter/" + visit)))
                             .map(Response::body));
             Future<Accepted> claimed = citation.compose(cited -> send(
                     cast.billing(),
@@ -96,8 +92,8 @@ public record Victim(
         }
 
         private Future<Accepted> send(OrganizationId author, Accepted opened, Change change) {
-            String key = UUID.randomUUID().toString();
-            return taken(clients.retrying().send(() -> clients.members().submit(author, opened.card(), change, key)));
+            return Accepted.success(clients.submit(author, opened.card(), change))
+                    .map(Accepted::of);
         }
 
         private Future<Outcome> committed(Accepted change) {
@@ -107,16 +103,6 @@ public record Victim(
                             ? Future.succeededFuture(outcome)
                             : Future.failedFuture("a good change was not committed: " + outcome.code() + " "
                                     + clients.outcomes().refusals(change.change())));
-        }
-
-        private static Future<Accepted> taken(Future<Response> reply) {
-            return reply.compose(Making::done).map(Accepted::of);
-        }
-
-        private static Future<Response> done(Response reply) {
-            return reply.isSuccess()
-                    ? Future.succeededFuture(reply)
-                    : Future.failedFuture(new ProblemException(reply.problem()));
         }
     }
 }

@@ -5,7 +5,6 @@ import health.countersign.domain.BatchPosition;
 import health.countersign.domain.Event;
 import health.countersign.domain.Objection;
 import health.countersign.domain.OrganizationId;
-import health.countersign.platform.log.Bounds;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.EventReader;
 import health.countersign.platform.log.LanePoll;
@@ -14,14 +13,12 @@ import health.countersign.platform.log.TopicLane;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Reads the topics as anybody may who is let into the log, and remembers what it saw. Safe for several threads. */
 public final class Witness {
@@ -45,27 +42,20 @@ public final class Witness {
         Witness witness = new Witness();
         Set<TopicLane> all = TopicLane.all(WATCHED, lanes);
         return log.bounds(all)
-                .compose(bounds -> log.read("witness", ends(bounds), witness::see))
+                .map(bounds -> all.stream()
+                        .collect(Collectors.toMap(
+                                lane -> lane, lane -> bounds.get(lane).end())))
+                .compose(ends -> log.read("witness", ends, witness::see))
                 .map(reader -> {
                     witness.reader = reader;
                     return witness;
                 });
     }
 
-    private static Map<TopicLane, Long> ends(Map<TopicLane, Bounds> bounds) {
-        Map<TopicLane, Long> ends = new HashMap<>();
-        bounds.forEach((lane, bound) -> ends.put(lane, bound.end()));
-        return ends;
-    }
-
-    private Future<Void> see(LanePoll poll) {
-        see(poll.events().toList());
-        return Future.succeededFuture();
-    }
-
-    private synchronized void see(List<Event> more) {
-        events.addAll(more);
+    private synchronized Future<Void> see(LanePoll poll) {
+        poll.events().forEach(events::add);
         waits.removeIf(wait -> wait.tryWith(events));
+        return Future.succeededFuture();
     }
 
     /** The first event of this kind that fits, past or to come. */
@@ -86,28 +76,25 @@ public final class Witness {
                 .count();
     }
 
-    /** Completes when every one of these organizations has objected to a batch for this condition, and none sealed. */
+    /** Completes when every one of these organizations has objected to a batch for this condition, and none signed. */
     Future<Void> objections(BatchPosition batch, BatchCondition condition, Set<OrganizationId> by) {
-        return when(seen -> {
-                    Set<OrganizationId> objecting = new HashSet<>();
-                    boolean sealed = false;
-                    for (Event event : seen) {
-                        if (event instanceof Event.BatchObjected objected
-                                && objected.objection().batch().equals(batch)) {
-                            add(objecting, objected.objection(), condition);
-                        }
-                        sealed |= event instanceof Event.BatchSealed given
-                                && given.seal().batch().equals(batch);
-                    }
-                    return objecting.containsAll(by) && !sealed ? Optional.of(objecting) : Optional.<Object>empty();
-                })
-                .mapEmpty();
+        return Future.all(by.stream()
+                        .map(member -> first(
+                                Event.BatchObjected.class,
+                                objected -> is(objected.objection(), batch, condition)
+                                        && objected.objection().organization().equals(member)))
+                        .toList())
+                .compose(all -> count(
+                                        Event.BatchSealed.class,
+                                        signed -> signed.seal().batch().equals(batch))
+                                == 0
+                        ? Future.succeededFuture()
+                        : Future.failedFuture("a member has signed the batch"));
     }
 
-    private static void add(Set<OrganizationId> objecting, Objection objection, BatchCondition condition) {
-        if (objection.violations().stream().anyMatch(violation -> violation.condition() == condition)) {
-            objecting.add(objection.organization());
-        }
+    private static boolean is(Objection objection, BatchPosition batch, BatchCondition condition) {
+        return objection.batch().equals(batch)
+                && objection.violations().stream().anyMatch(violation -> violation.condition() == condition);
     }
 
     private synchronized <T> Future<T> when(Function<List<Event>, Optional<T>> look) {

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -24,21 +23,12 @@ public final class Tokens {
     private final LongSupplier nanoTime;
     private final Map<Connection, Issued> issued = new ConcurrentHashMap<>();
 
-    /** The same token of an organization for every service. */
-    public Tokens(Function<OrganizationId, String> issue) {
-        this(issue, System::nanoTime);
-    }
-
     /** @param issue makes a token of the first organization for the service of the second */
     public Tokens(BiFunction<OrganizationId, OrganizationId, String> issue) {
         this(issue, System::nanoTime);
     }
 
-    Tokens(Function<OrganizationId, String> issue, LongSupplier nanoTime) {
-        this((caller, service) -> issue.apply(caller), nanoTime);
-    }
-
-    private Tokens(BiFunction<OrganizationId, OrganizationId, String> issue, LongSupplier nanoTime) {
+    Tokens(BiFunction<OrganizationId, OrganizationId, String> issue, LongSupplier nanoTime) {
         this.issue = issue;
         this.nanoTime = nanoTime;
     }

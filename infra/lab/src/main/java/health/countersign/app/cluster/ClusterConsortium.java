@@ -1,12 +1,17 @@
 package health.countersign.app.cluster;
 
+import health.countersign.app.client.Blocking;
 import health.countersign.app.consortium.Backbone;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.ConsortiumFolder;
 import health.countersign.app.consortium.LaneOpening;
 import health.countersign.app.consortium.OrganizationFolder;
+import health.countersign.app.consortium.PostgresViews;
+import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.app.consortium.RandomSecret;
 import health.countersign.domain.LedgerChain;
+import health.countersign.domain.OrganizationId;
 import health.countersign.kafka.KafkaCluster;
 import health.countersign.ledger.tendermint.TendermintNode;
 import health.countersign.member.keys.Agreement;
@@ -16,9 +21,13 @@ import health.countersign.platform.access.AccessRights;
 import health.countersign.platform.access.Principal;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topics;
+import health.countersign.postgres.PostgresServer;
+import health.countersign.validator.stream.LanePace;
 import health.countersign.validator.stream.StreamsSettings;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -58,19 +67,19 @@ public final class ClusterConsortium {
         ConsortiumFolder folder = ConsortiumFolder.make(files, agreement, Optional.of(chain));
         ClusterConsortium consortium = new ClusterConsortium(cluster, folder);
         progress.accept("folders");
-        ViewDatabases views = new ViewDatabases(cluster.postgres());
+
         for (OrganizationFolder organization : folder.organizations()) {
-            views.make(files, organization.organization().id());
+            if (cluster.postgres().isPresent()) {
+                makeDatabase(
+                        cluster.postgres().get(),
+                        files,
+                        organization.organization().id());
+            }
         }
         folder.write(consortium.backbone(), ports);
         progress.accept("databases");
-        Vertx vertx = Vertx.vertx();
-        try {
-            consortium.topics(vertx);
-            progress.accept("topics and rights");
-        } finally {
-            vertx.close().await();
-        }
+        Blocking.run(consortium::topics);
+        progress.accept("topics and rights");
         LaneOpening.open(consortium.backbone().ledger(), ConsortiumFounding.readGenesis(files.genesis()), PATIENCE);
         progress.accept("lanes");
         return consortium;
@@ -81,9 +90,23 @@ public final class ClusterConsortium {
         return folder;
     }
 
-    /** The cluster as programs reach it. */
+    /** The cluster as programs reach it: each with a certificate and a database of its own. */
     public Backbone backbone() {
-        return new ClusterBackbone(cluster, new ViewDatabases(cluster.postgres()));
+        return new Backbone(
+                List.of(cluster.kafka().bootstrapServers().split(",")),
+                cluster.ledger().nodes().stream()
+                        .map(node -> new Backbone.LedgerAddress(node.api(), node.stream()))
+                        .toList(),
+                LanePace.REAL_LEDGER,
+                (id, program) -> cluster.kafka().clientSettings(new Principal(id.value(), part(program))),
+                id -> cluster.postgres()
+                        .map(server -> PostgresViews.settings(id, server.url(id.value())))
+                        .orElse(Backbone.IN_A_FILE),
+                false);
+    }
+
+    private static Principal.Part part(ProgramKind program) {
+        return program == ProgramKind.SERVICE ? Principal.Part.MEMBER : Principal.Part.valueOf(program.name());
     }
 
     /** How the operator reaches the log, whom brokers refuse nothing. */
@@ -92,14 +115,31 @@ public final class ClusterConsortium {
                 .as(cluster.kafka().clientSettings(KafkaCluster.OPERATOR));
     }
 
-    private void topics(Vertx vertx) throws TimeoutException {
+    private Future<AccessRights.Difference> topics(Vertx vertx) {
         List<Principal> principals = folder.organizations().stream()
                 .flatMap(organization -> AccessPlan.ofOrganization(
                         organization.organization().id().value()))
                 .toList();
         AccessPlan plan = AccessPlan.of(principals, StreamsSettings.APPLICATION);
-        Topics.create(vertx, operator(), folder.consortium().document().lanes())
+        return Topics.create(vertx, operator(), folder.consortium().document().lanes())
                 .compose(made -> AccessRights.apply(vertx, operator(), plan, Set.of()))
-                .await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                .timeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    /** Makes an organization's database, if it is not there: one role makes the tables, another works with them. */
+    private static void makeDatabase(PostgresServer server, ConsortiumFiles files, OrganizationId organization)
+            throws IOException {
+
+        Path folder = files.organization(organization);
+        server.createRole(
+                PostgresViews.migrator(organization),
+                RandomSecret.in(folder.resolve(PostgresViews.MIGRATOR_PASSWORD)).reveal());
+        server.createRole(
+                PostgresViews.service(organization),
+                RandomSecret.in(folder.resolve(PostgresViews.SERVICE_PASSWORD)).reveal());
+        server.createDatabase(
+                organization.value(),
+                PostgresViews.migrator(organization),
+                List.of(PostgresViews.service(organization)));
     }
 }

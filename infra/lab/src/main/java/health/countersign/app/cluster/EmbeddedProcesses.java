@@ -38,8 +38,8 @@ public final class EmbeddedProcesses implements AutoCloseable {
      * @throws health.countersign.processes.ProcessFailedException with the end of its log, if one is not
      */
     public void start(ConsortiumFolder folder, ProgramPorts ports) {
-        start(AnyProgram.BROKER, folder.broker(), ports.sharedManagement(0));
-        start(AnyProgram.LEDGER, folder.ledger(), ports.sharedManagement(1));
+        start(AnyProgram.BROKER, folder.broker(), ports.sharedManagement().applyAsInt(0));
+        start(AnyProgram.LEDGER, folder.ledger(), ports.sharedManagement().applyAsInt(1));
         running.forEach(ProgramProcess::awaitReady);
     }
 

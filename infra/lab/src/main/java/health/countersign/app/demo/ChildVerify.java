@@ -6,17 +6,17 @@ import health.countersign.app.consortium.Addresses;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.verify.LaneReport;
 import health.countersign.app.verify.LedgerReport;
-import health.countersign.domain.Fields;
-import health.countersign.json.JsonLimits;
-import health.countersign.json.StrictJson;
 import health.countersign.processes.JavaProgram;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Runs {@code countersign verify} in a process of its own, which is told nothing but the file and the address. */
 final class ChildVerify {
-    private static final JsonLimits LIMITS = JsonLimits.ofBytes(64 * 1024 * 1024);
 
     private ChildVerify() {}
 
@@ -38,47 +38,30 @@ final class ChildVerify {
         if (exit != Exit.OK && exit != Exit.NO) {
             throw new CommandFailure(Exit.BROKEN, "the verifying process ended with exit code " + exit);
         }
-        LedgerReport report = report(StrictJson.read(verdict, LIMITS));
+        JsonObject told = new JsonObject(Buffer.buffer(verdict));
+        List<String> foreign =
+                told.getJsonArray("foreign").stream().map(String.class::cast).toList();
+        LedgerReport report =
+                new LedgerReport(objects(told, "lanes").map(ChildVerify::lane).toList(), foreign, List.of());
         if (report.stands() != (exit == Exit.OK)) {
             throw new CommandFailure(Exit.BROKEN, "the verifying process says one thing and ends with another");
         }
         return report;
     }
 
-    /** Reads what {@code verify --json} printed. */
-    private static LedgerReport report(Object tree) {
-        Fields fields = Fields.of(tree);
-        fields.bool("stands");
-        if (fields.has("amendments")) {
-            fields.raw("amendments");
-        }
-        LedgerReport report =
-                new LedgerReport(fields.list("lanes", ChildVerify::lane), fields.list("foreign", String.class::cast));
-        fields.end();
-        return report;
+    private static LaneReport lane(JsonObject lane) {
+        List<LaneReport.Flaw> flaws = objects(lane, "flaws")
+                .map(flaw -> new LaneReport.Flaw(
+                        flaw.getString("transaction"),
+                        flaw.getLong("seq"),
+                        Optional.ofNullable(flaw.getString("change")),
+                        flaw.getString("code"),
+                        flaw.getString("sentence")))
+                .toList();
+        return new LaneReport(lane.getInteger("lane"), lane.getLong("transactions"), lane.getLong("changes"), flaws);
     }
 
-    private static LaneReport lane(Object tree) {
-        Fields fields = Fields.of(tree);
-        fields.bool("stands");
-        LaneReport lane = new LaneReport(
-                fields.index("lane", Integer.MAX_VALUE),
-                fields.integer("transactions"),
-                fields.integer("changes"),
-                fields.list("flaws", ChildVerify::flaw));
-        fields.end();
-        return lane;
-    }
-
-    private static LaneReport.Flaw flaw(Object tree) {
-        Fields fields = Fields.of(tree);
-        LaneReport.Flaw flaw = new LaneReport.Flaw(
-                fields.string("transaction"),
-                fields.integer("seq"),
-                fields.optional("change", text -> text),
-                fields.string("code"),
-                fields.string("sentence"));
-        fields.end();
-        return flaw;
+    private static Stream<JsonObject> objects(JsonObject parent, String name) {
+        return parent.getJsonArray(name).stream().map(JsonObject.class::cast);
     }
 }

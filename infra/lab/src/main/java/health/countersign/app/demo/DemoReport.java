@@ -1,6 +1,7 @@
 package health.countersign.app.demo;
 
 import health.countersign.app.attack.Attacks;
+import health.countersign.app.load.Delays;
 import health.countersign.app.submit.EntryResult;
 import health.countersign.app.submit.Submission;
 import health.countersign.app.verify.LaneReport;
@@ -39,14 +40,16 @@ record DemoReport(
      *
      * @param latencies of the Bundles in which they were sent
      */
-    record Load(int changes, double seconds, Latencies latencies) {
+    record Load(int changes, double seconds, Delays latencies) {
         static Load of(Submission.Result submitted, double seconds) {
             long changes = submitted.results().stream()
                     .map(EntryResult::change)
                     .filter(change -> !change.isEmpty())
                     .distinct()
                     .count();
-            return new Load((int) changes, seconds, new Latencies(submitted.nanos()));
+            Delays latencies = new Delays();
+            submitted.nanos().forEach(latencies::add);
+            return new Load((int) changes, seconds, latencies);
         }
 
         double perSecond() {

@@ -13,18 +13,15 @@ import health.countersign.app.laptop.RunningConsortium;
 import health.countersign.app.records.FhirRecords;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.submit.Submission;
-import health.countersign.app.verify.LedgerAudit;
 import health.countersign.app.verify.LedgerReport;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.ledger.Ed25519;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.operations.WallClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -54,23 +51,23 @@ public final class DemoRun {
      */
     public boolean against(RunningConsortium consortium, Runnable halfWay) throws Exception {
         List<SourceEntry> entries = records.entries();
-        Cast cast = Cast.of(consortium.consortium().document());
+        Cast cast = new Cast(consortium.consortium().document());
         console.line("%,d entries of %,d patients"
                 .formatted(
                         entries.size(),
                         entries.stream().filter(SourceEntry::isPatient).count()));
         try (Visit visit = new Visit(consortium.files())) {
             ConsortiumClients clients = visit.clients();
-            LedgerReport before = audit(clients);
+            LedgerReport before = clients.audit().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
             long begun = System.nanoTime();
             Submission.Result submitted = submit(clients, entries, halfWay);
             double seconds = (System.nanoTime() - begun) / 1e9;
             List<String> faults = faults(consortium, clients, submitted);
             EventLog log = EventLog.open(clients.vertx(), consortium.log(), new SimpleMeterRegistry());
-            Attacks attacks = new Attacks(log);
+            Attacks attacks = new Attacks();
             Attacks.Report attacked = attack(clients, cast, log, attacks);
             log.close().await();
-            Set<Integer> dead = new LaneCheck(clients, cast).dead().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            List<Integer> dead = new LaneCheck(clients, cast).dead().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
             dead.forEach(lane -> faults.add("lane %d commits nothing after the attacks".formatted(lane)));
             console.line("verifying every lane in a fresh process, from the ledger and the consortium file alone");
             LedgerReport verified = ChildVerify.run(consortium.files(), consortium.addresses());
@@ -100,12 +97,6 @@ public final class DemoRun {
         return faults;
     }
 
-    private static LedgerReport audit(ConsortiumClients clients) throws Exception {
-        return new LedgerAudit(clients.vertx(), clients.consortium(), clients.ledger(), Ed25519.preferred())
-                .run(stage -> {})
-                .await(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    }
-
     private Submission.Result submit(ConsortiumClients clients, List<SourceEntry> entries, Runnable halfWay) {
         int total = entries.size();
         try (Progress progress = new HalfWay(console.progress("entries", total), total, halfWay)) {
@@ -116,7 +107,7 @@ public final class DemoRun {
     }
 
     static Submission submission(ConsortiumClients clients, int atOnce, Progress progress) {
-        Cast cast = Cast.of(clients.consortium().document());
+        Cast cast = new Cast(clients.consortium().document());
         Function<Section, OrganizationId> authors = section -> switch (section) {
             case BILLING -> cast.billing();
             case INSURANCE -> cast.insurance();
@@ -136,7 +127,7 @@ public final class DemoRun {
                 Witness.watch(log, clients.consortium().document().lanes()).await(PATIENCE_SECONDS, TimeUnit.SECONDS);
         try {
             Victim victim = Victim.make(clients, cast).await(PATIENCE_SECONDS, TimeUnit.SECONDS);
-            Arena arena = new Arena(clients, cast, new Forge(clients, WallClock.system()), witness, victim);
+            Arena arena = new Arena(clients, cast, log, new Forge(clients, WallClock.system()), witness, victim);
             return attacks.run(arena, (attack, result) -> {
                 console.line("  %-11s %s".formatted(result.held() ? "held off" : "HAD ITS WAY", attack.name()));
                 console.line("              tried: " + attack.does());

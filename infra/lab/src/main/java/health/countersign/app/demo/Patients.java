@@ -1,7 +1,6 @@
 package health.countersign.app.demo;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.console.Exit;
 import health.countersign.app.records.FhirFileReader;
 import health.countersign.app.records.FhirRecords;
 import health.countersign.app.records.SourceEntry;
@@ -28,7 +27,7 @@ final class Patients {
             }
             return records;
         } catch (IOException unreadable) {
-            throw new CommandFailure(Exit.USAGE, "the bundles cannot be read: " + unreadable.getMessage(), unreadable);
+            throw CommandFailure.usage("the bundles cannot be read: " + unreadable.getMessage(), unreadable);
         }
     }
 

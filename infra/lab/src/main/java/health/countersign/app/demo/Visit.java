@@ -51,7 +51,7 @@ public final class Visit implements AutoCloseable {
         issuer = LocalTokens.of(files);
         Consortium consortium = ConsortiumFile.read(files.consortium(), Ed25519.preferred());
         Tokens tokens = new Tokens((caller, service) -> issuer.tokenAt(service, caller, "demo", Scopes.ALL));
-        Cast cast = Cast.of(consortium.document());
+        Cast cast = new Cast(consortium.document());
         Outcomes outcomes = new Outcomes();
         ledger = new BigchainDbLedger(
                 vertx,
@@ -77,7 +77,7 @@ public final class Visit implements AutoCloseable {
 
     /** Where members have partners nobody hears of all cards, so each author listens; gives the document in force. */
     public ConsortiumDocument listenAsAuthors() {
-        Cast founders = Cast.of(clients.consortium().document());
+        Cast founders = new Cast(clients.consortium().document());
         Response reply = clients.retrying()
                 .send(() -> members.of(founders.author()).get("/v1/consortium/amendments"))
                 .await();

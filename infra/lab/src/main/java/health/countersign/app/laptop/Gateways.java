@@ -24,9 +24,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -130,16 +127,7 @@ public final class Gateways implements AutoCloseable {
 
     /** A port that is in use keeps no consortium from starting. */
     private int port(int usual) {
-        if (!usualPorts) {
-            return 0;
-        }
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.setReuseAddress(true);
-            probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), usual));
-            return usual;
-        } catch (IOException inUse) {
-            return 0;
-        }
+        return usualPorts && LaptopPorts.isFree(usual) ? usual : 0;
     }
 
     public URI api(OrganizationId organization) {

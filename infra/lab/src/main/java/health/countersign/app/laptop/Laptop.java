@@ -85,7 +85,7 @@ public final class Laptop implements AutoCloseable {
                 none -> {});
 
         Backbone backbone =
-                new Backbone.Plain(List.of(kafka), List.of(new Backbone.LedgerAddress(ledger.api(), ledger.stream())));
+                Backbone.plain(List.of(kafka), List.of(new Backbone.LedgerAddress(ledger.api(), ledger.stream())));
         ProgramPorts servicePorts = ports.services();
         signIn = signIn(vertx);
         List<OrganizationFolder> organizations = folder.organizations().stream()

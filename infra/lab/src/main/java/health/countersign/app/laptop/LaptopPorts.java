@@ -12,6 +12,9 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Which ports are used; 0 is a free one each time. The organizations' services follow the dashboard's port in the order
@@ -43,53 +46,37 @@ public record LaptopPorts(int dashboard, int kafka, int ledger) {
 
     /** The same for the services of one JVM, which have no ports for operators. */
     ProgramPorts services() {
-        if (dashboard == 0) {
-            return new FreeProgramPorts();
-        }
-        return new ProgramPorts() {
-            @Override
-            public int api(ProgramKind program, int organization) {
-                return program == ProgramKind.NOTIFICATION ? dashboard : LaptopPorts.this.service(organization);
-            }
-
-            @Override
-            public int management(ProgramKind program, int organization) {
-                return 0;
-            }
-
-            @Override
-            public int sharedManagement(int part) {
-                return 0;
-            }
-        };
+        return dashboard == 0
+                ? anyFree()
+                : new ProgramPorts(
+                        (program, n) -> program == ProgramKind.NOTIFICATION ? dashboard : service(n),
+                        (program, n) -> 0,
+                        part -> 0);
     }
 
     /** The same for programs that run by themselves; the ports that only these have are above the others. */
     public ProgramPorts programs(int organizations) {
         if (dashboard == 0) {
-            return new FreeProgramPorts();
+            return anyFree();
         }
         ProgramPorts above = organizations > BELOW_KAFKA
                 ? ProgramPorts.wide(dashboard + 1, organizations)
                 : ProgramPorts.from(dashboard + 1);
-        return new ProgramPorts() {
-            @Override
-            public int api(ProgramKind program, int organization) {
-                return program == ProgramKind.NOTIFICATION && organization == 0
-                        ? dashboard
-                        : above.api(program, organization);
-            }
+        return new ProgramPorts(
+                (program, n) -> program == ProgramKind.NOTIFICATION && n == 0 ? dashboard : above.api(program, n),
+                above.management(),
+                above.sharedManagement());
+    }
 
-            @Override
-            public int management(ProgramKind program, int organization) {
-                return above.management(program, organization);
-            }
-
-            @Override
-            public int sharedManagement(int part) {
-                return above.sharedManagement(part);
-            }
-        };
+    /** Any ports that are free now; asked again it says the same. */
+    public static ProgramPorts anyFree() {
+        Map<String, Integer> taken = new ConcurrentHashMap<>();
+        Function<String, Integer> port =
+                use -> taken.computeIfAbsent(use, first -> FreePorts.take(1).get(0));
+        return new ProgramPorts(
+                (program, n) -> port.apply(program + " " + n),
+                (program, n) -> port.apply(program + " " + n + " management"),
+                part -> port.apply("shared " + part));
     }
 
     /** The broker and the ledger node that have these ports. */
@@ -97,7 +84,7 @@ public record LaptopPorts(int dashboard, int kafka, int ledger) {
         List<Integer> free = FreePorts.take(3);
         int api = ledger == 0 ? free.get(0) : ledger;
         int stream = ledger == 0 ? free.get(1) : ledgerStream();
-        return new Backbone.Plain(
+        return Backbone.plain(
                 List.of("127.0.0.1:" + (kafka == 0 ? free.get(2) : kafka)),
                 List.of(new Backbone.LedgerAddress(
                         URI.create("http://127.0.0.1:" + api), URI.create("ws://127.0.0.1:" + stream))));
@@ -126,11 +113,18 @@ public record LaptopPorts(int dashboard, int kafka, int ledger) {
         if (port < 0 || port > LARGEST) {
             throw CommandFailure.usage("%d is not a valid port for %s".formatted(port, use));
         }
+        if (!isFree(port)) {
+            taken.add("%d (%s)".formatted(port, use));
+        }
+    }
+
+    static boolean isFree(int port) {
         try (ServerSocket probe = new ServerSocket()) {
             probe.setReuseAddress(true);
             probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            return true;
         } catch (IOException inUse) {
-            taken.add("%d (%s)".formatted(port, use));
+            return false;
         }
     }
 }

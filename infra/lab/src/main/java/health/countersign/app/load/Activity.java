@@ -1,7 +1,6 @@
 package health.countersign.app.load;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * What costs by the piece, in this process since it was begun: how often its threads woke up, as far as they still
@@ -43,10 +43,8 @@ final class Activity {
         if (!Files.isDirectory(THREADS)) {
             return 0;
         }
-        try (Stream<Path> threads = Files.list(THREADS)) {
+        try (Stream<Path> threads = Uncheck.get(() -> Files.list(THREADS))) {
             return threads.mapToLong(Activity::wakeUps).sum();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

@@ -1,10 +1,10 @@
 package health.countersign.app.load;
 
 import health.countersign.app.attack.ConsortiumClients;
+import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
 import health.countersign.app.client.Outcomes.Outcome;
 import health.countersign.client.Change;
-import health.countersign.client.ProblemException;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.operations.WallClock;
@@ -16,29 +16,18 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Opens cards and sends changes through public endpoints, as partner systems do. */
-final class Caller {
+/**
+ * Opens cards and sends changes through public endpoints, as partner systems do.
+ *
+ * @param bytes size of each entry
+ */
+record Caller(ConsortiumClients clients, int bytes) {
     private static final String REASON = "load";
-
-    private final ConsortiumClients clients;
-    private final int bytes;
-
-    /** @param bytes size of each entry */
-    Caller(ConsortiumClients clients, int bytes) {
-        this.clients = clients;
-        this.bytes = bytes;
-    }
 
     /** Opens a card with its first clinical entry, so that no change under load starts a section. */
     Future<Card> open(OrganizationId author) {
         String patient = UUID.randomUUID().toString();
-        Change opening = Change.of(REASON).entry(LoadEntries.patient(patient));
-        String key = UUID.randomUUID().toString();
-        return clients.retrying()
-                .send(() -> clients.members().open(author, opening, key))
-                .compose(reply -> reply.isSuccess()
-                        ? Future.succeededFuture(Accepted.of(reply))
-                        : Future.failedFuture(new ProblemException(reply.problem())))
+        return clients.open(author, Change.of(REASON).entry(FhirSamples.patient(patient)))
                 .compose(opened -> {
                     Card card = new Card(opened.card(), patient, author);
                     return sendUntilTaken(card).map(card);
@@ -58,14 +47,12 @@ final class Caller {
     private Future<Times> send(Card card, Function<Supplier<Future<Response>>, Future<Response>> way) {
         Change change = Change.of(REASON).entry(LoadEntries.finding(card.patient(), bytes));
         String key = UUID.randomUUID().toString();
-        return way.apply(() -> clients.members().submit(card.author(), card.id(), change, key))
+        return Accepted.success(way.apply(() -> clients.members().submit(card.author(), card.id(), change, key)))
                 .compose(reply -> {
                     long accepted = System.nanoTime();
-                    return reply.isSuccess()
-                            ? clients.outcomes()
-                                    .of(Accepted.of(reply).change())
-                                    .compose(outcome -> times(accepted, outcome))
-                            : Future.failedFuture(new ProblemException(reply.problem()));
+                    return clients.outcomes()
+                            .of(Accepted.of(reply).change())
+                            .compose(outcome -> times(accepted, outcome));
                 });
     }
 

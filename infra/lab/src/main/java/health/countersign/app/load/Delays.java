@@ -3,14 +3,14 @@ package health.countersign.app.load;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/** How long changes took since they were due, to three digits. */
-final class Delays {
+/** How long changes took, to three digits. */
+public final class Delays {
     private static final double MILLION = 1e6;
     private static final int DIGITS = 3;
 
     private final Histogram nanos = new Histogram(TimeUnit.HOURS.toNanos(1), DIGITS);
 
-    void add(long delay) {
+    public void add(long delay) {
         nanos.recordValue(Math.max(0, Math.min(delay, nanos.getHighestTrackableValue())));
     }
 

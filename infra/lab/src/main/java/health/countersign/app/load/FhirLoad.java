@@ -2,9 +2,9 @@ package health.countersign.app.load;
 
 import health.countersign.app.attack.Cast;
 import health.countersign.app.attack.ConsortiumClients;
+import health.countersign.app.client.Accepted;
 import health.countersign.app.console.Console;
 import health.countersign.app.load.ClosedLoop.Seen;
-import health.countersign.client.ProblemException;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
@@ -12,7 +12,6 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +51,7 @@ public final class FhirLoad {
     }
 
     private OrganizationId author() {
-        return Cast.of(clients.consortium().document()).medical().get(0);
+        return new Cast(clients.consortium().document()).medical().get(0);
     }
 
     /** Measures, and tells people. */
@@ -107,17 +106,11 @@ public final class FhirLoad {
 
     private Future<Response> create(Card card) {
         Buffer body = Buffer.buffer(LoadEntries.finding(card.patient(), settings.bytes()));
-        return done(service.post("/fhir/Observation", body, Optional.empty()));
+        return Accepted.success(service.post("/fhir/Observation", body, Optional.empty()));
     }
 
     private Future<Response> get(String path) {
-        return done(service.get("/fhir" + path));
-    }
-
-    private static Future<Response> done(Future<Response> reply) {
-        return reply.compose(answer -> answer.isSuccess()
-                ? Future.succeededFuture(answer)
-                : Future.failedFuture(new ProblemException(answer.problem())));
+        return Accepted.success(service.get("/fhir" + path));
     }
 
     /** Adds so many Observations to a card, by Bundles, and has their ids. */
@@ -136,7 +129,7 @@ public final class FhirLoad {
                     .put("type", "batch")
                     .put("entry", entries)
                     .toBuffer();
-            JsonArray answers = done(service.post("/fhir", bundle, Optional.empty()))
+            JsonArray answers = Accepted.success(service.post("/fhir", bundle, Optional.empty()))
                     .await()
                     .json()
                     .getJsonArray("entry");
@@ -147,7 +140,6 @@ public final class FhirLoad {
     }
 
     private JsonObject finding(Card card) {
-        return new JsonObject(
-                new String(LoadEntries.finding(card.patient(), settings.bytes()), StandardCharsets.UTF_8));
+        return new JsonObject(Buffer.buffer(LoadEntries.finding(card.patient(), settings.bytes())));
     }
 }

@@ -11,10 +11,6 @@ final class LoadEntries {
 
     private LoadEntries() {}
 
-    static byte[] patient(String id) {
-        return FhirSamples.patient(id);
-    }
-
     /** A finding with a note that makes it so many bytes long. */
     static byte[] finding(String patient, int bytes) {
         String finding =

@@ -87,7 +87,7 @@ public final class LoadRun {
     private LoadResult measure(double rate) throws Exception {
         LedgerBytes ledger =
                 await(LedgerBytes.since(clients.ledger(), clients.consortium().lanes()), PATIENCE_SECONDS);
-        ProcessorTime processorTime = ProcessorTime.of(processes);
+        ProcessorTime processorTime = new ProcessorTime(processes);
         Activity activity = new Activity();
         Measured measured = send("load", settings.changes(), rate);
         int organizations = document.organizations().size();
@@ -129,7 +129,7 @@ public final class LoadRun {
     }
 
     private void open() throws Exception {
-        Cast cast = Cast.of(clients.consortium().document());
+        Cast cast = new Cast(clients.consortium().document());
         List<Card> opened = new ArrayList<>();
         for (int begin = 0; begin < settings.cards(); begin += OPENED_AT_ONCE) {
             List<Future<Card>> opening = new ArrayList<>();

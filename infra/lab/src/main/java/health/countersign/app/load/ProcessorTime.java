@@ -9,19 +9,13 @@ import java.util.stream.Stream;
 
 /** Processor time of processes of this machine since it was begun. */
 final class ProcessorTime {
-    private final Map<ProcessHandle, Duration> begun;
-
-    private ProcessorTime(Map<ProcessHandle, Duration> begun) {
-        this.begun = begun;
-    }
+    private final Map<ProcessHandle, Duration> begun = new LinkedHashMap<>();
 
     /** From now on; of this process, and of those with what they started. */
-    static ProcessorTime of(List<Long> others) {
-        Map<ProcessHandle, Duration> begun = new LinkedHashMap<>();
+    ProcessorTime(List<Long> others) {
         Stream.concat(Stream.of(ProcessHandle.current().pid()), others.stream())
                 .flatMap(pid -> ProcessHandle.of(pid).stream())
                 .forEach(process -> begun.put(process, used(process)));
-        return new ProcessorTime(begun);
     }
 
     /** Seconds of each process until now, by its program and id; one that has ended counts nothing. */

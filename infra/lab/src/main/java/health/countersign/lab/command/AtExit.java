@@ -1,14 +1,11 @@
 package health.countersign.lab.command;
 
-import java.util.concurrent.locks.ReentrantLock;
-
 /**
  * What must be done before the program ends, once: when the work is over, or when somebody breaks it off. Processes
  * that outlive us need it.
  */
 final class AtExit {
     private final Runnable last;
-    private final ReentrantLock once = new ReentrantLock();
     private boolean done;
 
     private AtExit(Runnable last) {
@@ -23,15 +20,10 @@ final class AtExit {
     }
 
     /** Does it, if it is not done; waits if somebody is about to. */
-    void now() {
-        once.lock();
-        try {
-            if (!done) {
-                done = true;
-                last.run();
-            }
-        } finally {
-            once.unlock();
+    synchronized void now() {
+        if (!done) {
+            done = true;
+            last.run();
         }
     }
 }

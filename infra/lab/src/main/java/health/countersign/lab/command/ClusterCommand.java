@@ -2,17 +2,15 @@ package health.countersign.lab.command;
 
 import health.countersign.app.cluster.LocalCluster;
 import health.countersign.app.command.option.CommandGroup;
+import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
 import health.countersign.app.console.ShellLine;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign cluster}: Kafka, BigchainDB and PostgreSQL as real processes of this machine. */
 @Command(
@@ -77,10 +75,7 @@ public final class ClusterCommand extends CommandGroup {
                 "2:Invalid usage.",
                 "3:This machine lacks something, or a process failed to start."
             })
-    static final class Up implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec;
-
+    static final class Up extends ConsoleCommand {
         @Mixin
         private Directory directory;
 
@@ -88,8 +83,7 @@ public final class ClusterCommand extends CommandGroup {
         private ClusterOptions size;
 
         @Override
-        public Integer call() {
-            Console console = Console.of(spec);
+        protected int run(Console console) {
             LocalCluster cluster = size.up(directory.directory, console);
             ClusterCommand.tell(console, cluster);
             return Exit.OK;
@@ -106,17 +100,14 @@ public final class ClusterCommand extends CommandGroup {
                 "2:Invalid usage.",
                 "3:There is no cluster in the directory."
             })
-    static final class Status implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec;
-
+    static final class Status extends ConsoleCommand {
         @Mixin
         private Directory directory;
 
         @Override
-        public Integer call() {
+        protected int run(Console console) {
             LocalCluster cluster = directory.cluster();
-            tell(Console.of(spec), cluster);
+            tell(console, cluster);
             return cluster.isRunning() ? Exit.OK : Exit.NO;
         }
     }
@@ -133,18 +124,15 @@ public final class ClusterCommand extends CommandGroup {
                 "2:Invalid usage.",
                 "3:There is no cluster in the directory."
             })
-    static final class Down implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec;
-
+    static final class Down extends ConsoleCommand {
         @Mixin
         private Directory directory;
 
         @Override
-        public Integer call() {
+        protected int run(Console console) {
             LocalCluster cluster = directory.cluster();
             cluster.down();
-            tell(Console.of(spec), cluster);
+            tell(console, cluster);
             return Exit.OK;
         }
     }

@@ -9,7 +9,7 @@ import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.app.demo.DemoRun;
 import health.countersign.app.demo.DemoSettings;
-import health.countersign.app.laptop.FreeProgramPorts;
+import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.app.laptop.RunningConsortium;
 import health.countersign.member.keys.Agreement;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ final class ClusterDemo {
     }
 
     private boolean against(DemoRun run, LocalCluster cluster, Runnable halfWay) throws Exception {
-        ProgramPorts ports = new FreeProgramPorts();
+        ProgramPorts ports = LaptopPorts.anyFree();
         ClusterConsortium consortium = ClusterConsortium.prepare(
                 cluster, files, Agreement.laptop(), ports, step -> console.note("made ready: " + step));
         programs.start(consortium.folder(), ports, program -> console.note("started " + program));

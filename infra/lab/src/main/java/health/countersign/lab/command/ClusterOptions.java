@@ -4,7 +4,6 @@ import health.countersign.app.cluster.ClusterSize;
 import health.countersign.app.cluster.LocalCluster;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
-import health.countersign.app.console.Exit;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
@@ -38,7 +37,7 @@ public final class ClusterOptions {
         try {
             return LocalCluster.up(directory, new ClusterSize(validators, brokers, postgres), console::note);
         } catch (IllegalArgumentException wrongSize) {
-            throw new CommandFailure(Exit.USAGE, wrongSize.getMessage(), wrongSize);
+            throw CommandFailure.usage(wrongSize.getMessage(), wrongSize);
         }
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.lab.command;
 
+import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -16,13 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import org.apache.commons.io.file.PathUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign demo}: everything at once. */
 @Command(
@@ -45,11 +44,8 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage, or no bundles.",
             "3:Failed to start."
         })
-public final class DemoCommand implements Callable<Integer> {
+public final class DemoCommand extends ConsoleCommand {
     private static final String IN_FLIGHT = "32";
-
-    @Spec
-    private CommandSpec spec;
 
     @ParentCommand
     private Laboratory parent;
@@ -100,14 +96,13 @@ public final class DemoCommand implements Callable<Integer> {
     private ClusterOptions size;
 
     @Override
-    public Integer call() throws Exception {
+    protected int run(Console console) throws Exception {
         if (inFlight < 1) {
             throw CommandFailure.usage("--in-flight must be at least 1");
         }
         if (killHalfWay && !cluster) {
             throw CommandFailure.usage("--kill-half-way requires --cluster");
         }
-        Console console = Console.of(spec);
         DemoSettings settings = new DemoSettings(Optional.ofNullable(input), inFlight, allowRefused);
         return cluster ? onCluster(console, settings) : onLaptop(console, settings);
     }
@@ -145,7 +140,7 @@ public final class DemoCommand implements Callable<Integer> {
             return run(console, run, new ConsortiumFiles(place), stop);
         } finally {
             if (directory == null) {
-                Temporary.remove(place);
+                PathUtils.deleteDirectory(place);
             }
             stop.done();
         }

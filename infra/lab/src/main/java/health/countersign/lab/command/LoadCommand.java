@@ -1,5 +1,6 @@
 package health.countersign.lab.command;
 
+import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -23,12 +24,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import org.apache.commons.io.file.PathUtils;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign load}: how many changes a consortium confirms, and how fast. */
 @Command(
@@ -54,13 +53,10 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage.",
             "3:Failed to start, or cannot reach a service."
         })
-public final class LoadCommand implements Callable<Integer> {
+public final class LoadCommand extends ConsoleCommand {
     private static final Map<String, String> ONE_BY_ONE = Map.of("COUNTERSIGN_PACE_MAX_CHANGES", "1");
     private static final Map<String, String> BATCHES =
             Map.of("COUNTERSIGN_PACE_MIN_INTERVAL", LanePace.REAL_LEDGER.toMillis() + "ms");
-
-    @Spec
-    private CommandSpec spec;
 
     @ParentCommand
     private Laboratory parent;
@@ -141,8 +137,7 @@ public final class LoadCommand implements Callable<Integer> {
     private List<Long> processes = new ArrayList<>();
 
     @Override
-    public Integer call() throws Exception {
-        Console console = Console.of(spec);
+    protected int run(Console console) throws Exception {
         LoadSettings settings = settings();
         if (directory != null) {
             if (realLedger) {
@@ -163,7 +158,7 @@ public final class LoadCommand implements Callable<Integer> {
                     : onLaptop(console, settings, files, founders);
         } finally {
             LogFile.quiet(false);
-            Temporary.remove(place);
+            PathUtils.deleteDirectory(place);
         }
     }
 

@@ -1,6 +1,7 @@
 package health.countersign.lab.command;
 
 import health.countersign.app.cluster.Copies;
+import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.command.option.DirectoryOption;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
@@ -22,13 +23,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign up}: runs a consortium on this machine until it is told to stop. */
 @Command(
@@ -54,10 +52,7 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage.",
             "3:Failed to start, for example because a port is in use."
         })
-public final class UpCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class UpCommand extends ConsoleCommand {
     @ParentCommand
     private Laboratory parent;
 
@@ -131,8 +126,7 @@ public final class UpCommand implements Callable<Integer> {
     private Path gatewaySettings;
 
     @Override
-    public Integer call() throws Exception {
-        Console console = Console.of(spec);
+    protected int run(Console console) throws Exception {
         boolean apart = processes || copies != 1 || cluster != null;
         Agreement usual = apart ? Agreement.laptop() : Agreement.laptop().withLanes(1);
         Agreement founders = agreement == null ? usual : AgreementFile.read(agreement);

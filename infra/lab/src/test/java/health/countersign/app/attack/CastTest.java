@@ -29,7 +29,7 @@ class CastTest {
                 1,
                 usual.ledger());
 
-        Cast cast = Cast.of(new ConsortiumFounding(directory, Ed25519.preferred())
+        Cast cast = new Cast(new ConsortiumFounding(directory, Ed25519.preferred())
                 .found(clinical)
                 .consortium()
                 .document());

@@ -15,7 +15,7 @@ class TokensTest {
 
     @Test
     void aTokenIsUsedForMinutesAndThenReplaced() {
-        Tokens tokens = new Tokens(organization -> organization + "-" + issued.incrementAndGet(), () -> now);
+        Tokens tokens = new Tokens((organization, service) -> organization + "-" + issued.incrementAndGet(), () -> now);
 
         assertThat(tokens.of(CLINIC)).isEqualTo("clinic-1");
         now = TimeUnit.MINUTES.toNanos(3);

@@ -13,7 +13,7 @@ import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.ConsortiumFolder;
 import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.app.demo.Visit;
-import health.countersign.app.laptop.FreeProgramPorts;
+import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.app.leak.LeakCheck;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
@@ -103,12 +103,12 @@ class SeparateProgramsIT {
 
     private void makeFolder() throws Exception {
         List<Integer> free = FreePorts.take(3);
-        Backbone backbone = new Backbone.Plain(
+        Backbone backbone = Backbone.plain(
                 List.of("127.0.0.1:" + free.get(0)),
                 List.of(new LedgerAddress(
                         URI.create("http://127.0.0.1:" + free.get(1)), URI.create("ws://127.0.0.1:" + free.get(2)))));
         files = new ConsortiumFiles(directory.resolve("data"));
-        ports = new FreeProgramPorts();
+        ports = LaptopPorts.anyFree();
         folder = ConsortiumFolder.make(files, discreet());
         folder.write(backbone, ports);
         leaks = new LeakCheck(files, folder.consortium().document());
@@ -139,7 +139,8 @@ class SeparateProgramsIT {
     private ProgramProcess shared(AnyProgram program, Path settings, int part) {
         return ProgramProcess.start(
                 program,
-                new ProgramProcess.Program(program.toString(), settings, ports.sharedManagement(part)),
+                new ProgramProcess.Program(
+                        program.toString(), settings, ports.sharedManagement().applyAsInt(part)),
                 files.log().getParent());
     }
 

@@ -3,6 +3,7 @@ package health.countersign.app.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.attack.Attacks;
+import health.countersign.app.load.Delays;
 import health.countersign.app.records.FhirFileReader;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.submit.EntryResult;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.Test;
 
 class DemoReportTest {
     private static final Attacks.Report NO_ATTACKS = new Attacks.Report(List.of(), List.of());
-    private static final LedgerReport GOOD = new LedgerReport(List.of(new LaneReport(0, 2, 1, List.of())), List.of());
+    private static final LedgerReport GOOD =
+            new LedgerReport(List.of(new LaneReport(0, 2, 1, List.of())), List.of(), List.of());
 
     @Test
     void everyEntryIsCommittedOrRefusedOrLeft() throws Exception {
@@ -45,7 +47,7 @@ class DemoReportTest {
     void lossesThatAreAllowedAreToldAndAreNoProblem() throws Exception {
         Account account =
                 Account.of(3, submitted(result(0, State.REFUSED, "stale"), result(1, State.LEFT_OUT, "nobody's")));
-        DemoReport.Load load = new DemoReport.Load(1, 1, new Latencies(List.of()));
+        DemoReport.Load load = new DemoReport.Load(1, 1, new Delays());
 
         DemoReport report = new DemoReport(account, load, NO_ATTACKS, Optional.empty(), GOOD, GOOD, true, List.of());
 
@@ -82,7 +84,7 @@ class DemoReportTest {
 
     private static LedgerReport flawed(String change) {
         Flaw flaw = new Flaw("t", 1, Optional.of(change), "quorum", "the approvals do not satisfy the policy");
-        return new LedgerReport(List.of(new LaneReport(0, 2, 1, List.of(flaw))), List.of());
+        return new LedgerReport(List.of(new LaneReport(0, 2, 1, List.of(flaw))), List.of(), List.of());
     }
 
     private static DemoReport report(Account account, Optional<String> flawedChange, LedgerReport ledger) {
@@ -91,7 +93,7 @@ class DemoReportTest {
 
     private static DemoReport report(
             Account account, Optional<String> flawedChange, LedgerReport before, LedgerReport ledger) {
-        DemoReport.Load load = new DemoReport.Load(1, 1, new Latencies(List.of()));
+        DemoReport.Load load = new DemoReport.Load(1, 1, new Delays());
         return new DemoReport(account, load, NO_ATTACKS, flawedChange, before, ledger, false, List.of());
     }
 

@@ -33,8 +33,12 @@ class LaptopPortsTest {
     void noTwoProgramsHaveTheSamePortHoweverManyTheyAre() {
         for (int organizations : List.of(5, 11, 12, 101, 500)) {
             ProgramPorts ports = new LaptopPorts(8080, 9092, 9984).programs(organizations);
-            List<Integer> all =
-                    new ArrayList<>(List.of(9092, 9984, 9985, ports.sharedManagement(0), ports.sharedManagement(1)));
+            List<Integer> all = new ArrayList<>(List.of(
+                    9092,
+                    9984,
+                    9985,
+                    ports.sharedManagement().applyAsInt(0),
+                    ports.sharedManagement().applyAsInt(1)));
             for (int n = 0; n < organizations; n++) {
                 all.add(ports.api(ProgramKind.SERVICE, n));
                 all.add(ports.api(ProgramKind.NOTIFICATION, n));

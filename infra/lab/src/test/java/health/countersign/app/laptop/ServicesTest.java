@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ServicesTest {
-    private static final Backbone BACKBONE = new Backbone.Plain(
+    private static final Backbone BACKBONE = Backbone.plain(
             List.of("127.0.0.1:9092"),
             List.of(new Backbone.LedgerAddress(
                     URI.create("http://127.0.0.1:9984"), URI.create("ws://127.0.0.1:9985"))));

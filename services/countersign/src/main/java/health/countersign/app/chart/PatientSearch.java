@@ -7,7 +7,6 @@ import static health.countersign.app.chart.Said.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.console.Exit;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -35,7 +34,7 @@ public final class PatientSearch {
             }
         }
         if (found.isEmpty()) {
-            throw new CommandFailure(Exit.NO, "nobody found: " + who);
+            throw CommandFailure.no("nobody found: " + who);
         }
         String first = found.keySet().iterator().next();
         if (found.size() > 1
@@ -45,7 +44,7 @@ public final class PatientSearch {
             found.forEach((card, patient) -> people.append("\n  %s  %s"
                     .formatted(
                             card, join(", ", Said.called(patient), after("born ", day(text(patient, "birthDate")))))));
-            throw new CommandFailure(Exit.NO, people.toString().replace('\u00a0', ' '));
+            throw CommandFailure.no(people.toString().replace('\u00a0', ' '));
         }
         return first;
     }

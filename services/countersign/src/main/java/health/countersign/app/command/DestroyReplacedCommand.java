@@ -1,7 +1,7 @@
 package health.countersign.app.command;
 
-import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.OwnService;
+import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.command.option.StatusText;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
@@ -17,12 +17,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign keys destroy-replaced}: completes erasures, whose keys Kafka keeps encrypted to old keys. */
 @Command(
@@ -42,26 +38,20 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage, or these are not the keys of a member.",
             "3:Cannot reach the service, or change the files."
         })
-final class DestroyReplacedCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CallerOptions caller;
-
+final class DestroyReplacedCommand extends ServiceCommand {
     @Option(names = "--yes", description = "Destroy them. This cannot be undone.")
     private boolean yes;
 
     @Override
-    public Integer call() {
+    protected int run(Console console) {
         Path directory = caller.directory().files().keys(caller.organization());
         try {
-            return destroy(directory, Console.of(spec));
+            return destroy(directory, console);
         } catch (IOException failed) {
             throw CommandFailure.unreachable(
                     "the keys in %s cannot be read or changed: %s".formatted(directory, failed), failed);
         } catch (MalformedException unusable) {
-            throw new CommandFailure(Exit.USAGE, unusable.getMessage(), unusable);
+            throw CommandFailure.usage(unusable.getMessage(), unusable);
         }
     }
 
@@ -117,8 +107,8 @@ final class DestroyReplacedCommand implements Callable<Integer> {
         }
         if (StatusText.objects(status.getJsonArray("lanes")).stream()
                 .anyMatch(lane -> lane.getLong("version") != latest.version())) {
-            throw new CommandFailure(
-                    Exit.NO, "not all lanes are at version %d: try again when they are".formatted(latest.version()));
+            throw CommandFailure.no(
+                    "not all lanes are at version %d: try again when they are".formatted(latest.version()));
         }
         long since = StatusText.objects(status.getJsonArray("members")).stream()
                 .filter(member -> self.equals(member.getString("id")))
@@ -127,8 +117,7 @@ final class DestroyReplacedCommand implements Callable<Integer> {
                 .orElse(Long.MAX_VALUE);
         if (StatusText.objects(status.getJsonArray("waiting")).stream()
                 .anyMatch(each -> each.getLong("since") <= since)) {
-            throw new CommandFailure(
-                    Exit.NO,
+            throw CommandFailure.no(
                     "changes that were made under the old keys are not decided: 'countersign status' shows them");
         }
     }

@@ -1,6 +1,7 @@
 package health.countersign.app.command;
 
 import health.countersign.app.command.option.CommandGroup;
+import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -11,11 +12,8 @@ import health.countersign.member.keys.KeyDirectory;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign keys}: creates and destroys an organization's keys. */
 @Command(
@@ -43,10 +41,7 @@ public final class KeysCommand extends CommandGroup {
                 "2:Invalid usage, or keys already exist.",
                 "3:Cannot write files."
             })
-    static final class Generate implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec;
-
+    static final class Generate extends ConsoleCommand {
         @Option(
                 names = "--out",
                 paramLabel = "DIR",
@@ -63,16 +58,16 @@ public final class KeysCommand extends CommandGroup {
         private Path offline;
 
         @Override
-        public Integer call() {
+        protected int run(Console console) {
             Organization.Keys keys;
             try {
                 keys = new KeyDirectory(out, Ed25519.preferred()).generate(offline);
             } catch (FileAlreadyExistsException there) {
-                throw new CommandFailure(Exit.USAGE, "a key already exists: " + there.getFile(), there);
+                throw CommandFailure.usage("a key already exists: " + there.getFile(), there);
             } catch (IOException unwritable) {
                 throw CommandFailure.unreachable("the keys cannot be written: " + unwritable.getMessage(), unwritable);
             }
-            Console.of(spec).line(CanonicalJson.text(keys.tree()));
+            console.line(CanonicalJson.text(keys.tree()));
             return Exit.OK;
         }
     }

@@ -1,18 +1,14 @@
 package health.countersign.app.command;
 
-import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.OwnService;
+import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.command.option.StatusText;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
 import health.countersign.app.console.PrettyJson;
 import health.countersign.client.Response;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign status}. */
 @Command(
@@ -25,19 +21,12 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })
-public final class StatusCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CallerOptions caller;
-
+public final class StatusCommand extends ServiceCommand {
     @Option(names = "--json", description = "Print the service's response.")
     private boolean json;
 
     @Override
-    public Integer call() {
-        Console console = Console.of(spec);
+    protected int run(Console console) {
         Response status = new OwnService(caller).status();
         StatusText text = new StatusText(status.json());
         if (json) {

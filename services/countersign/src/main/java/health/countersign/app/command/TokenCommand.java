@@ -1,6 +1,7 @@
 package health.countersign.app.command;
 
 import health.countersign.app.command.option.ArgumentCheck;
+import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.command.option.DirectoryOption;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -9,13 +10,10 @@ import health.countersign.app.consortium.Scopes;
 import health.countersign.domain.OrganizationId;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign token}: a token from the local issuer. */
 @Command(
@@ -34,10 +32,7 @@ import picocli.CommandLine.Spec;
         },
         exitCodeList = {"0:The token was printed.", "2:Invalid usage.", "3:No consortium was started in the directory."
         })
-public final class TokenCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class TokenCommand extends ConsoleCommand {
     @Mixin
     private DirectoryOption directory;
 
@@ -67,13 +62,13 @@ public final class TokenCommand implements Callable<Integer> {
     private String patient;
 
     @Override
-    public Integer call() {
+    protected int run(Console console) {
         LocalTokens issuer = LocalTokens.of(directory.files());
         OrganizationId id = directory.member("ORGANIZATION", organization);
         ArgumentCheck.requireOneOf("--scope", scopes, new TreeSet<>(Scopes.ALL));
         OrganizationId at = service == null ? id : directory.member("--at", service);
         String token = service == null ? issuer.token(id, subject, scopes) : issuer.tokenAt(at, id, subject, scopes);
-        Console.of(spec).line(patient == null ? token : issuer.ofPatient(at, patient));
+        console.line(patient == null ? token : issuer.ofPatient(at, patient));
         return Exit.OK;
     }
 }

@@ -1,17 +1,13 @@
 package health.countersign.app.command;
 
-import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
 import health.countersign.client.Response;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign reads unclaimed}: who got citations for claims that never came. */
 @Command(
@@ -25,18 +21,11 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })
-public final class UnclaimedReadsCommand implements Callable<Integer> {
+public final class UnclaimedReadsCommand extends ServiceCommand {
     private static final int PAGE = 999;
 
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CallerOptions caller;
-
     @Override
-    public Integer call() {
-        Console console = Console.of(spec);
+    protected int run(Console console) {
         long last = 0;
         long listed = 0;
         JsonArray page;

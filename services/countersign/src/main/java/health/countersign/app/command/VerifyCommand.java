@@ -2,6 +2,7 @@ package health.countersign.app.command;
 
 import health.countersign.app.client.Blocking;
 import health.countersign.app.command.option.ArgumentCheck;
+import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.command.option.DirectoryOption;
 import health.countersign.app.command.option.LedgerOptions;
 import health.countersign.app.console.CommandFailure;
@@ -20,20 +21,15 @@ import health.countersign.domain.Consortium;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.LedgerException;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code countersign verify}: verifies every lane from a ledger or a pack and the consortium file, and nothing else.
@@ -60,10 +56,7 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage, a consortium file that not all members signed, or a file that is not a pack.",
             "3:Cannot reach the ledger."
         })
-public final class VerifyCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class VerifyCommand extends ConsoleCommand {
     @Mixin
     private DirectoryOption directory;
 
@@ -86,8 +79,7 @@ public final class VerifyCommand implements Callable<Integer> {
     private boolean json;
 
     @Override
-    public Integer call() {
-        Console console = Console.of(spec);
+    protected int run(Console console) {
         Ed25519 ed25519 = Ed25519.preferred();
         if (pack == null && card != null) {
             throw CommandFailure.usage("--card needs a --pack with this card: see 'countersign export'");
@@ -116,17 +108,16 @@ public final class VerifyCommand implements Callable<Integer> {
         Consortium consortium = options.consortium(directory, ed25519);
         URI api = options.ledger(directory);
         try (Stages stages = new Stages(console)) {
-            return Blocking.run(vertx -> audit(vertx, consortium, api, ed25519, stages));
+            return Blocking.run(vertx -> {
+                BigchainDbLedger ledger = LedgerOptions.open(vertx, api);
+                return new LedgerAudit(vertx, consortium, ledger, ed25519)
+                        .run(stages)
+                        .onComplete(done -> ledger.close());
+            });
         } catch (LedgerException unreachable) {
             throw CommandFailure.unreachable(
                     "the ledger at %s cannot be read: %s".formatted(api, unreachable.getMessage()), unreachable);
         }
-    }
-
-    private static Future<LedgerReport> audit(
-            Vertx vertx, Consortium consortium, URI api, Ed25519 ed25519, Consumer<LedgerAudit.Stage> progress) {
-        BigchainDbLedger ledger = LedgerOptions.open(vertx, api);
-        return new LedgerAudit(vertx, consortium, ledger, ed25519).run(progress).onComplete(done -> ledger.close());
     }
 
     private PackReport ofPack(Console console, Ed25519 ed25519) {
@@ -140,9 +131,9 @@ public final class VerifyCommand implements Callable<Integer> {
             }
             return new PackAudit(opened, ed25519, only).run(trusted, progress::step);
         } catch (MalformedPackException none) {
-            throw new CommandFailure(Exit.USAGE, "%s is not a pack: %s".formatted(pack, none.getMessage()), none);
+            throw CommandFailure.usage("%s is not a pack: %s".formatted(pack, none.getMessage()), none);
         } catch (IOException unreadable) {
-            throw new CommandFailure(Exit.USAGE, "%s cannot be read".formatted(pack), unreadable);
+            throw CommandFailure.usage("%s cannot be read".formatted(pack), unreadable);
         }
     }
 

@@ -1,5 +1,6 @@
 package health.countersign.app.command;
 
+import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -10,7 +11,6 @@ import health.countersign.member.store.engine.StoreException;
 import health.countersign.member.store.reads.ReadAudit;
 import health.countersign.notification.stream.ReadsFile;
 import health.countersign.platform.settings.Settings;
-import health.countersign.platform.settings.SettingsException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,12 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign reads verify}: whether anything was changed or taken away. */
 @Command(
@@ -44,11 +41,8 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage.",
             "3:Cannot read the record."
         })
-public final class VerifyReadsCommand implements Callable<Integer> {
+public final class VerifyReadsCommand extends ConsoleCommand {
     private static final byte[] SQLITE = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(
             paramLabel = "FILE",
@@ -61,10 +55,9 @@ public final class VerifyReadsCommand implements Callable<Integer> {
     private String noted;
 
     @Override
-    public Integer call() {
+    protected int run(Console console) {
         AuditVerdict verdict = verdict();
         HashChain end = verdict.end();
-        Console console = Console.of(spec);
         if (!verdict.isWhole()) {
             console.line("row %,d was changed, or rows are missing before it".formatted(end.length() + 1));
             return Exit.NO;
@@ -90,10 +83,9 @@ public final class VerifyReadsCommand implements Callable<Integer> {
                             Settings.load(MemberSettings.class, Optional.of(file))
                                     .store(),
                             hash);
-        } catch (SettingsException unusable) {
-            throw new CommandFailure(Exit.USAGE, unusable.getMessage(), unusable);
+
         } catch (IOException unreadable) {
-            throw new CommandFailure(Exit.USAGE, "%s cannot be read".formatted(file), unreadable);
+            throw CommandFailure.usage("%s cannot be read".formatted(file), unreadable);
         } catch (StoreException unreadable) {
             throw CommandFailure.unreachable("the record cannot be read: " + unreadable.getMessage(), unreadable);
         }

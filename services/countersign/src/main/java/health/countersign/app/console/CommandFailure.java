@@ -1,13 +1,12 @@
 package health.countersign.app.console;
 
 import health.countersign.member.founding.FoundingException;
+import health.countersign.platform.settings.SettingsException;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
 /** A command cannot do what it was asked for: one sentence for the person who asked, and the exit code. */
 public final class CommandFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final int exit;
     private String remedy = "";
     private String moreToSay = "";
@@ -31,6 +30,16 @@ public final class CommandFailure extends RuntimeException {
         return new CommandFailure(Exit.USAGE, sentence);
     }
 
+    /** The same, with how that was found out. */
+    public static CommandFailure usage(String sentence, Throwable cause) {
+        return new CommandFailure(Exit.USAGE, sentence, cause);
+    }
+
+    /** The answer is no. */
+    public static CommandFailure no(String sentence) {
+        return new CommandFailure(Exit.NO, sentence);
+    }
+
     /** Goes on with this where the program has the command that it names. */
     public CommandFailure whereThereIs(String command, String more) {
         remedy = command;
@@ -43,7 +52,7 @@ public final class CommandFailure extends RuntimeException {
     }
 
     private static CommandFailure told(Exception failure) {
-        if (failure instanceof FoundingException) {
+        if (failure instanceof FoundingException || failure instanceof SettingsException) {
             return new CommandFailure(Exit.USAGE, failure.getMessage(), failure);
         }
         return failure instanceof CommandFailure known

@@ -5,52 +5,52 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
-/** What all organizations share, as one of their programs reaches it. */
-public interface Backbone {
-    /** Addresses {@code host:port} of Kafka's brokers. */
-    List<String> brokers();
-
-    /** The ledger's nodes. */
-    List<LedgerAddress> ledger();
-
-    /** The least time between two batches of a lane: a ledger of several nodes wants few and large transactions. */
-    Duration betweenBatches();
-
-    /**
-     * Transport and authentication towards Kafka, as Kafka's clients call them; {@code …-file} names a file with the
-     * value.
-     *
-     * @param program the last word of {@code countersign run}
-     */
-    Map<String, String> kafkaClient(OrganizationId organization, ProgramKind program);
-
-    /** Where an organization keeps its read model, as the settings of its service want it. */
-    Map<String, Object> store(OrganizationId organization);
+/**
+ * What all organizations share, as one of their programs reaches it.
+ *
+ * @param brokers addresses {@code host:port}
+ * @param betweenBatches the least time: a ledger of several nodes wants few and large transactions
+ * @param kafkaClient transport and authentication, by Kafka's names; {@code …-file} names a file with the value
+ * @param store where an organization keeps its read model, as the settings of its service want it
+ * @param isPlain whether the broker and the ledger node of one machine can stand in for it
+ */
+public record Backbone(
+        List<String> brokers,
+        List<LedgerAddress> ledger,
+        Duration betweenBatches,
+        BiFunction<OrganizationId, ProgramKind, Map<String, String>> kafkaClient,
+        Function<OrganizationId, Map<String, Object>> store,
+        boolean isPlain) {
+    /** The read model in a file in its organization's folder. */
+    public static final Map<String, Object> IN_A_FILE = Map.of("sqlite", Map.of("file", "view/view.db"));
 
     /** A ledger node's API, and its event stream. */
-    record LedgerAddress(URI api, URI stream) {}
+    public record LedgerAddress(URI api, URI stream) {}
 
-    /** Without authentication, as on one machine, and each read model in a file in its organization's folder. */
-    record Plain(List<String> brokers, List<LedgerAddress> ledger) implements Backbone {
-        public Plain {
-            brokers = List.copyOf(brokers);
-            ledger = List.copyOf(ledger);
-        }
+    /** Without authentication, as on one machine, and each read model in a file. */
+    public static Backbone plain(List<String> brokers, List<LedgerAddress> ledger) {
+        return new Backbone(brokers, ledger, Duration.ZERO, (id, program) -> Map.of(), id -> IN_A_FILE, true);
+    }
 
-        @Override
-        public Duration betweenBatches() {
-            return Duration.ZERO;
+    /** The same with the read models on a server such as {@code jdbc:postgresql://db.example:5432}. */
+    public Backbone onPostgres(String server) {
+        if (!server.matches("jdbc:postgresql://[^/]*")) {
+            throw new IllegalArgumentException("the server must be jdbc:postgresql://HOST:PORT, without a database");
         }
+        return new Backbone(
+                brokers,
+                ledger,
+                betweenBatches,
+                kafkaClient,
+                id -> PostgresViews.settings(id, server + "/" + id),
+                false);
+    }
 
-        @Override
-        public Map<String, String> kafkaClient(OrganizationId organization, ProgramKind program) {
-            return Map.of();
-        }
-
-        @Override
-        public Map<String, Object> store(OrganizationId organization) {
-            return Map.of("sqlite", Map.of("file", "view/view.db"));
-        }
+    /** The same with ledger nodes that are reached by other addresses. */
+    public Backbone withLedger(List<LedgerAddress> others) {
+        return new Backbone(brokers, others, betweenBatches, kafkaClient, store, isPlain);
     }
 }

@@ -139,14 +139,20 @@ public final class ConsortiumFolder {
 
     /** For those who have neither a cluster nor a network yet. */
     private void writeEmbedded(Backbone backbone, ProgramPorts ports) throws IOException {
-        if (!(backbone instanceof Backbone.Plain)) {
+        if (!backbone.isPlain()) {
             return;
         }
         Backbone.LedgerAddress ledger = backbone.ledger().get(0);
         int kafka = URI.create("kafka://" + backbone.brokers().get(0)).getPort();
         YAML.writeValue(
                 broker().toFile(),
-                Map.of("directory", "kafka", "port", kafka, "management", Map.of("port", ports.sharedManagement(0))));
+                Map.of(
+                        "directory",
+                        "kafka",
+                        "port",
+                        kafka,
+                        "management",
+                        Map.of("port", ports.sharedManagement().applyAsInt(0))));
         YAML.writeValue(
                 ledger().toFile(),
                 Map.of(
@@ -157,7 +163,7 @@ public final class ConsortiumFolder {
                         "events-port",
                         ledger.stream().getPort(),
                         "management",
-                        Map.of("port", ports.sharedManagement(1))));
+                        Map.of("port", ports.sharedManagement().applyAsInt(1))));
     }
 
     /** Settings of a broker on this machine. */

@@ -13,9 +13,8 @@ import health.countersign.member.keys.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /** Founds the consortium of a directory once; later starts find it there. */
 public final class Founding {
@@ -82,7 +81,7 @@ public final class Founding {
         } catch (IllegalArgumentException unusable) {
             throw CommandFailure.usage("the agreement is invalid: " + unusable.getMessage());
         } finally {
-            remove(draft);
+            PathUtils.deleteDirectory(draft);
         }
     }
 
@@ -113,14 +112,6 @@ public final class Founding {
         if (!missing.isEmpty()) {
             throw CommandFailure.usage("the consortium in %s is there, but not all of its keys: put back %s"
                     .formatted(files.directory(), String.join(", ", missing)));
-        }
-    }
-
-    private static void remove(Path directory) throws IOException {
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
         }
     }
 }

@@ -124,7 +124,7 @@ public final class OrganizationFolder {
         tree.put("consortium", copied(files.consortium(), "consortium.json"));
         Map<String, Object> kafka = new LinkedHashMap<>();
         kafka.put("bootstrap-servers", backbone.brokers());
-        kafka.put("client", backbone.kafkaClient(id(), kind));
+        kafka.put("client", backbone.kafkaClient().apply(id(), kind));
         tree.put("kafka", kafka);
         switch (kind) {
             case SERVICE -> service(tree, backbone);
@@ -144,7 +144,7 @@ public final class OrganizationFolder {
         Files.createDirectories(files.view(id()));
         tree.put("organization", id().value());
         tree.put("keys", "keys");
-        tree.put("store", backbone.store(id()));
+        tree.put("store", backbone.store().apply(id()));
         tree.put("ledger", ledger(backbone));
     }
 

@@ -1,7 +1,10 @@
 package health.countersign.app.consortium;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.keys.PrivateFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -40,10 +43,19 @@ public final class PostgresViews {
                         Map.of("user", migrator(organization), "password-file", MIGRATOR_PASSWORD)));
     }
 
-    /**
-     * Makes roles and database, with the passwords that the folder holds or gets now; for psql, as a superuser, once.
+    /** Writes the script that makes roles and databases; it holds their passwords. */
+    public static void writeScript(ConsortiumFolder consortium, Path file) throws IOException {
+        StringBuilder script = new StringBuilder();
+        for (OrganizationFolder organization : consortium.organizations()) {
+            script.append(script(organization));
+        }
+        Files.deleteIfExists(file);
+        PrivateFiles.write(file, script.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Makes roles and database, with the passwords that the folder holds or gets now; for psql, as a superuser, once.
      */
-    static String script(OrganizationFolder organization) throws IOException {
+    private static String script(OrganizationFolder organization) throws IOException {
         OrganizationId id = organization.organization().id();
         return """
                 CREATE ROLE "%1$s" LOGIN PASSWORD '%4$s';

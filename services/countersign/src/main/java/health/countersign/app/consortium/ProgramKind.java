@@ -1,20 +1,9 @@
 package health.countersign.app.consortium;
 
-/** What an organization runs. */
+/** What an organization runs, in the order of their blocks of ports on one machine. */
 public enum ProgramKind {
     /** Its own service: medical, billing or insurance. */
-    SERVICE(0),
-    NOTIFICATION(1),
-    VALIDATOR(2);
-
-    private final int block;
-
-    ProgramKind(int block) {
-        this.block = block;
-    }
-
-    /** Which block of ports its programs have on one machine. */
-    int block() {
-        return block;
-    }
+    SERVICE,
+    NOTIFICATION,
+    VALIDATOR
 }

@@ -3,28 +3,46 @@ package health.countersign.app.consortium;
 import health.countersign.domain.OrganizationId;
 import java.net.URI;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+import java.util.function.ToIntBiFunction;
 
-/** The ports of the programs of a consortium on one machine. */
-public interface ProgramPorts {
+/**
+ * The ports of the programs of a consortium on one machine.
+ *
+ * @param api where a program serves people, by its organization's place in the document; validators serve nobody
+ * @param management where it serves its operator
+ * @param sharedManagement where the broker (0) and the ledger node (1) of one machine do
+ * @param elsewhere where the others find an organization's service, if not on this machine
+ */
+public record ProgramPorts(
+        ToIntBiFunction<ProgramKind, Integer> api,
+        ToIntBiFunction<ProgramKind, Integer> management,
+        IntUnaryOperator sharedManagement,
+        Function<OrganizationId, Optional<URI>> elsewhere) {
     /** The port of the first organization's service, if nobody says otherwise. */
-    int USUAL = 8081;
+    public static final int USUAL = 8081;
 
-    /**
-     * Where a program serves people; validators serve nobody.
-     *
-     * @param organization place in the consortium document, from 0
-     */
-    int api(ProgramKind kind, int organization);
+    public ProgramPorts(
+            ToIntBiFunction<ProgramKind, Integer> api,
+            ToIntBiFunction<ProgramKind, Integer> management,
+            IntUnaryOperator sharedManagement) {
+        this(api, management, sharedManagement, id -> Optional.empty());
+    }
 
-    /** Where a program serves its operator. */
-    int management(ProgramKind kind, int organization);
+    public int api(ProgramKind kind, int organization) {
+        return api.applyAsInt(kind, organization);
+    }
 
-    /** Where the broker (0) and the ledger node (1) of one machine serve their operator. */
-    int sharedManagement(int part);
+    public int management(ProgramKind kind, int organization) {
+        return management.applyAsInt(kind, organization);
+    }
 
-    /** Where the services of other organizations find that of an organization: on this machine. */
-    default URI service(OrganizationId id, int organization) {
-        return URI.create("http://127.0.0.1:" + api(ProgramKind.SERVICE, organization));
+    URI service(OrganizationId id, int organization) {
+        return elsewhere
+                .apply(id)
+                .orElseGet(() -> URI.create("http://127.0.0.1:" + api(ProgramKind.SERVICE, organization)));
     }
 
     /**
@@ -33,13 +51,22 @@ public interface ProgramPorts {
      * @param address an http or https address in which {@code {organization}} stands for the organization's id
      * @throws IllegalArgumentException if it is none
      */
-    default ProgramPorts servicesAt(String address) {
-        return ServicesElsewhere.of(this, address);
+    public ProgramPorts servicesAt(String address) {
+        if (!address.matches("https?://\\S+") || !address.contains("{organization}")) {
+            throw new IllegalArgumentException(
+                    "the address of services must begin with http:// or https:// and hold {organization}: " + address);
+        }
+        URI.create(address.replace("{organization}", "a"));
+        return new ProgramPorts(
+                api,
+                management,
+                sharedManagement,
+                id -> Optional.of(URI.create(address.replace("{organization}", id.value()))));
     }
 
     /** The same with the address of each. */
-    default ProgramPorts servicesAt(Map<OrganizationId, URI> addresses) {
-        return new ServicesElsewhere(this, addresses::get);
+    public ProgramPorts servicesAt(Map<OrganizationId, URI> addresses) {
+        return new ProgramPorts(api, management, sharedManagement, id -> Optional.of(addresses.get(id)));
     }
 
     /**
@@ -48,17 +75,17 @@ public interface ProgramPorts {
      * @param base of the first organization's service
      * @throws IllegalArgumentException if there are not enough ports above it
      */
-    static ProgramPorts from(int base) {
+    public static ProgramPorts from(int base) {
         return blocks(base, 100, 1_000);
     }
 
     /** The same if a hundred ports are enough for so many organizations, or else {@link #wide}. */
-    static ProgramPorts from(int base, int organizations) {
+    public static ProgramPorts from(int base, int organizations) {
         return organizations > 100 ? wide(base, organizations) : from(base);
     }
 
     /** With 500 ports or more for each kind; from the usual base on they leave out those of Kafka and the ledger. */
-    static ProgramPorts wide(int base, int organizations) {
+    public static ProgramPorts wide(int base, int organizations) {
         int kind = Math.max(500, organizations);
         return blocks(base, kind, 4 * kind);
     }
@@ -68,21 +95,9 @@ public interface ProgramPorts {
         if (base < 1 || last > 65_535) {
             throw new IllegalArgumentException("the first port must be between 1 and " + (65_535 - last + base));
         }
-        return new ProgramPorts() {
-            @Override
-            public int api(ProgramKind program, int organization) {
-                return base + program.block() * kind + organization;
-            }
-
-            @Override
-            public int management(ProgramKind program, int organization) {
-                return api(program, organization) + management;
-            }
-
-            @Override
-            public int sharedManagement(int part) {
-                return base + management + ProgramKind.values().length * kind + part;
-            }
-        };
+        return new ProgramPorts(
+                (program, n) -> base + program.ordinal() * kind + n,
+                (program, n) -> base + management + program.ordinal() * kind + n,
+                part -> base + management + ProgramKind.values().length * kind + part);
     }
 }

@@ -3,7 +3,6 @@ package health.countersign.app.consortium;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.console.Exit;
 import health.countersign.app.run.RunnableProgram;
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.operations.ManagementSettings;
@@ -52,7 +51,7 @@ public record SettingsFile(Path file, JsonNode tree) {
         try {
             return new SettingsFile(file, YAML.readTree(file.toFile()));
         } catch (IOException unreadable) {
-            throw new CommandFailure(Exit.USAGE, file + " cannot be read as YAML", unreadable);
+            throw CommandFailure.usage(file + " cannot be read as YAML", unreadable);
         }
     }
 

@@ -1,7 +1,6 @@
 package health.countersign.app.proof;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.console.Exit;
 import health.countersign.member.content.Attachment;
 import java.io.IOException;
 import java.net.URI;
@@ -36,7 +35,7 @@ public final class AttachmentFetcher {
                     .send(request, BodyHandlers.ofFile(file))
                     .statusCode();
             if (status != 200) {
-                throw new CommandFailure(Exit.NO, failed + "HTTP status " + status + "; try again later");
+                throw CommandFailure.no(failed + "HTTP status " + status + "; try again later");
             }
         } catch (IOException brokeOff) {
             throw CommandFailure.unreachable(failed + brokeOff.getMessage(), brokeOff);

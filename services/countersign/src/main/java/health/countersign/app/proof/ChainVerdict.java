@@ -1,6 +1,5 @@
 package health.countersign.app.proof;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -21,10 +20,6 @@ public record ChainVerdict(String chain, long validators, boolean changed, long 
     }
 
     Map<String, Object> tree() {
-        Map<String, Object> tree = new LinkedHashMap<>();
-        tree.put("chain", chain);
-        tree.put("validators", validators);
-        tree.put("blocks", blocks);
-        return tree;
+        return Map.of("chain", chain, "validators", validators, "blocks", blocks);
     }
 }

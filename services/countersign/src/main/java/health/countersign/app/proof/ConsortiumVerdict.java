@@ -3,6 +3,7 @@ package health.countersign.app.proof;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -23,14 +24,14 @@ public record ConsortiumVerdict(String name, boolean compared, Optional<Flaw> fl
         Flaw(String sentence) {
             this.sentence = sentence;
         }
-
-        private String code() {
-            return this == CONSORTIUM ? "consortium" : "foreign";
-        }
     }
 
     static ConsortiumVerdict of(Flaw flaw) {
         return new ConsortiumVerdict("", false, Optional.of(flaw));
+    }
+
+    private Optional<String> code() {
+        return flaw.map(known -> known.name().toLowerCase(Locale.ROOT));
     }
 
     public boolean stands() {
@@ -42,7 +43,7 @@ public record ConsortiumVerdict(String name, boolean compared, Optional<Flaw> fl
         List<String> lines = new ArrayList<>();
         if (flaw.isPresent()) {
             lines.add("consortium: INVALID");
-            lines.add("  %s, %s".formatted(flaw.get().code(), flaw.get().sentence));
+            lines.add("  %s, %s".formatted(code().orElseThrow(), flaw.get().sentence));
         } else if (compared) {
             lines.add("consortium %s: the same as in the file that you gave".formatted(name));
         } else {
@@ -55,7 +56,7 @@ public record ConsortiumVerdict(String name, boolean compared, Optional<Flaw> fl
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("name", name);
         tree.put("compared", compared);
-        tree.put("flaw", flaw.map(Flaw::code).orElse(null));
+        tree.put("flaw", code().orElse(null));
         return tree;
     }
 }

@@ -78,10 +78,8 @@ public record OpenedContent(ChangeId change, List<Leaf> leaves) {
 
     /** Reads a content strictly; whether it is the change's only {@link #commitment} tells. */
     public static OpenedContent of(Object tree) {
-        Fields fields = Fields.of(tree);
-        OpenedContent content =
-                new OpenedContent(fields.value("change", ChangeId::new), fields.list("leaves", Leaf::of));
-        fields.end();
-        return content;
+        return Fields.read(
+                tree,
+                fields -> new OpenedContent(fields.value("change", ChangeId::new), fields.list("leaves", Leaf::of)));
     }
 }

@@ -71,7 +71,7 @@ public final class PackAudit {
                     new PackLaneVerifier(lane, consortium.lanes().get(lane), verifier, cards(), only.isPresent());
             try (PackLines lines = pack.lane(lane);
                     PackLines proofs = pack.proofs(lane)) {
-                LaneReport report = packed.verify(lines, new LaneProofs(blocks, proofs), judged);
+                LaneReport report = packed.verify(lines, blocks, proofs, judged);
                 if (only.isEmpty() || !report.stands()) {
                     lanes.add(report);
                 }
@@ -88,7 +88,7 @@ public final class PackAudit {
         try (PackLines lines = pack.lane(0);
                 PackLines proofs = pack.proofs(0)) {
             new PackLaneVerifier(0, consortium.lanes().get(0), verifier, Set.of(), true)
-                    .verify(lines, new LaneProofs(Optional.empty(), proofs), () -> {});
+                    .verify(lines, Optional.empty(), proofs, () -> {});
         } catch (MalformedPackException cutShort) {
             // Whoever asks for this lane is told when it is judged; other lanes go as far as its amendments are there.
         }

@@ -16,6 +16,7 @@ import health.countersign.ledger.LedgerViolation;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.TransactionVerdict;
 import health.countersign.ledger.Verifier;
+import health.countersign.ledger.tendermint.ProofFlaw;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,17 +59,18 @@ final class PackLaneVerifier {
         this.state = LaneOverlay.genesis(lane, id);
     }
 
-    /** @param verified called after each transaction */
-    LaneReport verify(PackLines lines, LaneProofs proofs, Runnable verified) throws IOException {
+    /** Without blocks nothing is to be proven; {@code verified} is called after each transaction. */
+    LaneReport verify(PackLines lines, Optional<PackBlockVerifier> blocks, PackLines proofs, Runnable verified)
+            throws IOException {
         boolean connected = true;
         Optional<byte[]> line = lines.next();
         while (connected && line.isPresent()) {
-            connected = verify(line.get(), proofs);
+            connected = verify(line.get(), blocks, proofs);
             verified.run();
             line = lines.next();
         }
-        if (connected && !only) {
-            proofs.surplus().ifPresent(violation -> flaw("", transactions, violation));
+        if (connected && !only && proofs.next().isPresent()) {
+            flaw("", transactions, ProofFlaw.SURPLUS.violation());
         }
         return transactions == 0 && flaws.isEmpty()
                 ? LaneReport.missing(lane)
@@ -80,7 +82,7 @@ final class PackLaneVerifier {
         return standing.values();
     }
 
-    private boolean verify(byte[] line, LaneProofs proofs) throws IOException {
+    private boolean verify(byte[] line, Optional<PackBlockVerifier> blocks, PackLines proofs) throws IOException {
         Optional<Transaction> read = read(line);
         if (read.isEmpty()) {
             flaw("", transactions, UNREADABLE);
@@ -104,8 +106,8 @@ final class PackLaneVerifier {
                         .filter(LedgerViolation.BROKEN_CHAIN::equals)
                         .isEmpty();
         Optional<Instant> time = Optional.empty();
-        if (connected) {
-            PackBlockVerifier.Proof proof = proofs.next(read.get(), version);
+        if (connected && blocks.isPresent()) {
+            PackBlockVerifier.Proof proof = blocks.get().verify(proofs.next(), read.get(), (int) version);
             proof.flaw().ifPresent(flaw -> flaw(verdict.transaction(), verdict.seq(), flaw.violation()));
             time = proof.time();
         }

@@ -16,13 +16,17 @@ import java.nio.file.StandardCopyOption;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.file.PathUtils;
 
 /** Writes a pack. Collects its parts in files beside it, so that a pack is either there as a whole or not at all. */
 public final class PackWriter implements AutoCloseable {
@@ -155,26 +159,15 @@ public final class PackWriter implements AutoCloseable {
     }
 
     private void closeFiles() throws IOException {
-        for (OutputStream file : lanes) {
-            file.close();
-        }
-        for (OutputStream file : proofs) {
-            file.close();
-        }
-        for (OutputStream file : cards.values()) {
-            file.close();
-        }
+        IOUtils.close(Stream.of(lanes, proofs, cards.values())
+                .flatMap(Collection::stream)
+                .toArray(OutputStream[]::new));
     }
 
     /** Removes the collected files; a finished pack stays. */
     @Override
     public void close() throws IOException {
         closeFiles();
-        try (var files = Files.newDirectoryStream(directory)) {
-            for (Path file : files) {
-                Files.delete(file);
-            }
-        }
-        Files.delete(directory);
+        PathUtils.deleteDirectory(directory);
     }
 }

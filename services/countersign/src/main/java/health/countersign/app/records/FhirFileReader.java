@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOSupplier;
 
 /**
  * Reads FHIR R4 files: bundles of every type and single resources, as JSON, NDJSON or XML, gzipped or not, in UTF-8,
@@ -100,13 +101,8 @@ public final class FhirFileReader {
         }
     }
 
-    /** Opens a file. */
-    private interface Source {
-        InputStream open() throws IOException;
-    }
-
-    private void add(String name, Source source) {
-        try (InputStream file = source.open()) {
+    private void add(String name, IOSupplier<InputStream> source) {
+        try (InputStream file = source.get()) {
             byte[] text = FileDecoder.read(file);
             byte[] json = isXml(text) ? XmlResource.json(new String(text, StandardCharsets.UTF_8)) : text;
             new FileParser(name, json, entries, failures, mistakes).parse();

@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
@@ -30,8 +29,6 @@ final class FileDecoder {
 
     /** It is not certain which text a file holds; the message says why. */
     static final class UndecodableFileException extends IOException {
-        private static final long serialVersionUID = 1L;
-
         UndecodableFileException(String cause) {
             super(cause);
         }
@@ -92,10 +89,7 @@ final class FileDecoder {
     }
 
     private static CharBuffer decoded(byte[] raw, Charset charset) throws CharacterCodingException {
-        return charset.newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT)
-                .decode(ByteBuffer.wrap(raw));
+        return charset.newDecoder().decode(ByteBuffer.wrap(raw));
     }
 
     private static boolean isIn(byte[] raw, Charset charset) {

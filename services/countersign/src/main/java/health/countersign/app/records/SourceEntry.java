@@ -7,9 +7,9 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * One resource of a file.
@@ -97,9 +97,7 @@ public record SourceEntry(
     }
 
     private static Collection<JsonNode> list(JsonNode node) {
-        return node.isArray()
-                ? StreamSupport.stream(node.spliterator(), false).toList()
-                : node.isObject() ? List.of(node) : List.of();
+        return node.isArray() ? node.valueStream().toList() : node.isObject() ? List.of(node) : List.of();
     }
 
     /** The same entry with an address. */

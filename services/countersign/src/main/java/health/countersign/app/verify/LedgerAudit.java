@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -57,11 +58,15 @@ public final class LedgerAudit {
 
     private Future<LedgerReport> judge(List<List<Transaction>> chains, List<String> foreign, Consumer<Stage> progress) {
         Verifier verifier = new Verifier(consortium, signatures);
-        Counted counted = new Counted(chains.stream().mapToLong(List::size).sum(), progress);
+        long total = chains.stream().mapToLong(List::size).sum();
+        AtomicLong taken = new AtomicLong();
+        Consumer<Transaction> count =
+                tx -> progress.accept(new Stage("transactions verified", taken.incrementAndGet(), total));
         IntFunction<Future<LaneReport>> judge = lane -> vertx.executeBlocking(
                 () -> chains.get(lane).isEmpty()
                         ? LaneReport.missing(lane)
-                        : LaneReport.of(verifier.judgeLane(lane, counted.each(chains.get(lane)))),
+                        : LaneReport.of(verifier.judgeLane(
+                                lane, chains.get(lane).stream().peek(count)::iterator)),
                 false);
         Future<LaneReport> first = judge.apply(0);
         return first.compose(decided -> Future.all(IntStream.range(0, chains.size())
@@ -71,26 +76,5 @@ public final class LedgerAudit {
                         all.list(),
                         foreign,
                         AmendmentReport.upTo(verifier.epochs().latest().epoch())));
-    }
-
-    /** Counts transactions as the verifier takes them. */
-    private static final class Counted {
-        private final long total;
-        private final Consumer<Stage> progress;
-        private long taken;
-
-        Counted(long total, Consumer<Stage> progress) {
-            this.total = total;
-            this.progress = progress;
-        }
-
-        Iterable<Transaction> each(List<Transaction> chain) {
-            return () -> chain.stream().peek(tx -> count()).iterator();
-        }
-
-        private synchronized void count() {
-            taken++;
-            progress.accept(new Stage("transactions verified", taken, total));
-        }
     }
 }

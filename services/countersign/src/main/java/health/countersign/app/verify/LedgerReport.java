@@ -17,11 +17,6 @@ public record LedgerReport(List<LaneReport> lanes, List<String> foreign, List<Am
         amendments = List.copyOf(amendments);
     }
 
-    /** One that tells of no amendment. */
-    public LedgerReport(List<LaneReport> lanes, List<String> foreign) {
-        this(lanes, foreign, List.of());
-    }
-
     public boolean stands() {
         return lanes.stream().allMatch(LaneReport::stands);
     }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ConsortiumFolderTest {
     private static final Backbone BACKBONE =
-            new Backbone.Plain(List.of("k1:9092", "k2:9092"), List.of(address("node-1"), address("node-2")));
+            Backbone.plain(List.of("k1:9092", "k2:9092"), List.of(address("node-1"), address("node-2")));
 
     private static final OrganizationId CLINIC = new OrganizationId("clinic");
     private static final OrganizationId INSURER = new OrganizationId("insurer");
@@ -299,11 +299,11 @@ class ConsortiumFolderTest {
 
     @Test
     void viewsOnAServerAreOneDatabaseForEachOrganization() throws IOException {
-        PostgresBackbone views = new PostgresBackbone(BACKBONE, "jdbc:postgresql://db:5432");
+        Backbone views = BACKBONE.onPostgres("jdbc:postgresql://db:5432");
         Path script = directory.resolve("postgres.sql");
 
         folder.write(views, ProgramPorts.from(ProgramPorts.USUAL));
-        views.writeScript(folder, script);
+        PostgresViews.writeScript(folder, script);
 
         PostgresSettings insurer = read(
                         MemberSettings.class, folder.organizations().get(4).settings(ProgramKind.SERVICE))

@@ -33,7 +33,7 @@ class GatewayFolderTest {
         Backbone.LedgerAddress ledger =
                 new Backbone.LedgerAddress(URI.create("http://node:9984"), URI.create("ws://node:9985"));
         ConsortiumFolder.make(files, Agreement.laptop())
-                .write(new Backbone.Plain(List.of("k:9092"), List.of(ledger)), ProgramPorts.from(ProgramPorts.USUAL));
+                .write(Backbone.plain(List.of("k:9092"), List.of(ledger)), ProgramPorts.from(ProgramPorts.USUAL));
         GatewayFolder folder = new GatewayFolder(files, new OrganizationId("billing-office"));
 
         folder.add(Optional.empty());

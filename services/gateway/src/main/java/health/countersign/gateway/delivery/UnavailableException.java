@@ -2,8 +2,6 @@ package health.countersign.gateway.delivery;
 
 /** The organization's service gave no answer that can be used; the same request may succeed later. */
 public final class UnavailableException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     /** @param reason a sentence for people */
     public UnavailableException(String reason) {
         super(reason, null, false, false);

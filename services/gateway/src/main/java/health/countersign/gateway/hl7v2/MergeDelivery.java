@@ -10,18 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Joins the cards of two patients: each Patient links to the other, and both links are sent together. */
-final class MergeDelivery {
-    private final FhirServer fhir;
-    private final Subject staying;
-    private final Subject former;
-    private final String organization;
-
-    MergeDelivery(FhirServer fhir, Subject staying, Subject former, String organization) {
-        this.fhir = fhir;
-        this.staying = staying;
-        this.former = former;
-        this.organization = organization;
-    }
+record MergeDelivery(FhirServer fhir, Subject staying, Subject former, String organization) {
 
     /** Of a former patient whom nobody knows, only the number is noted. */
     Future<Outcome> run() {

@@ -22,18 +22,8 @@ import java.util.stream.Stream;
 /**
  * Writes what a message says about one patient: finds the Patient and the entries that are there, and sends the rest.
  */
-final class PatientDelivery {
+record PatientDelivery(FhirServer fhir, Subject subject, String organization) {
     private static final int IDS_AT_ONCE = 100;
-
-    private final FhirServer fhir;
-    private final Subject subject;
-    private final String organization;
-
-    PatientDelivery(FhirServer fhir, Subject subject, String organization) {
-        this.fhir = fhir;
-        this.subject = subject;
-        this.organization = organization;
-    }
 
     Future<Outcome> run() {
         return find().compose(known -> known.isPresent() ? known(known.get()) : unknown());

@@ -10,16 +10,8 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /** What the API says of messages. */
-final class MessageReports {
+record MessageReports(Journal journal, OwnService service) {
     private static final int MOST_CHANGES = 100;
-
-    private final Journal journal;
-    private final OwnService service;
-
-    MessageReports(Journal journal, OwnService service) {
-        this.journal = journal;
-        this.service = service;
-    }
 
     Future<ObjectNode> of(Message message) {
         ObjectNode report = FhirServer.JSON

@@ -14,18 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The rows of messages, encrypted on their way in and decrypted on their way out. For one thread at a time. */
-final class MessageTables {
+record MessageTables(JournalFile file, JournalKey key, InstantSource clock) {
     private static final JsonMapper JSON = new JsonMapper();
-
-    private final JournalFile file;
-    private final JournalKey key;
-    private final InstantSource clock;
-
-    MessageTables(JournalFile file, JournalKey key, InstantSource clock) {
-        this.file = file;
-        this.key = key;
-        this.clock = clock;
-    }
 
     Message keep(String format, Arrival arrival) {
         String id = key.name("message " + format, arrival.content().getBytes());

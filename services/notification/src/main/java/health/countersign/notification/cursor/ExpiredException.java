@@ -5,8 +5,6 @@ import java.util.List;
 
 /** The log no longer has something that comes after a subscriber's progress. */
 public final class ExpiredException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     /** What is missing: from this offset until before that one. */
     public record Gap(TopicLane lane, long from, long until) {}
 

@@ -2,8 +2,6 @@ package health.countersign.notification.cursor;
 
 /** A cursor that we did not make, or not for this subscriber and this log. */
 public final class InvalidCursorException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     public InvalidCursorException() {
         this(null);
     }

@@ -35,12 +35,8 @@ import org.slf4j.LoggerFactory;
  * version, in the topic and the lane where they belong. Whoever can write to the log can write anything there; what is
  * not genuine is not told. Checking signatures takes its time: not for event loops.
  */
-final class Authenticity {
+record Authenticity(Consortium consortium, Versions versions, SignatureVerifier verifier) {
     private static final Logger LOG = LoggerFactory.getLogger(Authenticity.class);
-
-    private final Consortium consortium;
-    private final Versions versions;
-    private final SignatureVerifier verifier;
 
     /**
      * What was found in a poll, in order.
@@ -61,12 +57,6 @@ final class Authenticity {
                                     : "ignored an event with an invalid signature, lane or version"));
             return facts;
         }
-    }
-
-    Authenticity(Consortium consortium, Versions versions, SignatureVerifier verifier) {
-        this.consortium = consortium;
-        this.versions = versions;
-        this.verifier = verifier;
     }
 
     Sifted sift(LanePoll poll) {

@@ -24,33 +24,20 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Replays from the log, each with a reader of its own. */
-final class LogArchive implements Feed.Archive {
-    private final Vertx vertx;
-    private final EventLog log;
-    private final FactSource source;
-    private final int lanes;
-    private final BiFunction<Integer, Function<ChangeId, Optional<LifeOfChange>>, LaneMemory> memories;
-    private final Function<Integer, LaneStory> live;
-
-    /**
-     * @param memories makes a lane's memory, given who knows of changes before its time
-     * @param live the stories that this process tells now
-     */
-    LogArchive(
-            Vertx vertx,
-            EventLog log,
-            FactSource source,
-            int lanes,
-            BiFunction<Integer, Function<ChangeId, Optional<LifeOfChange>>, LaneMemory> memories,
-            Function<Integer, LaneStory> live) {
-        this.vertx = vertx;
-        this.log = log;
-        this.source = source;
-        this.lanes = lanes;
-        this.memories = memories;
-        this.live = live;
-    }
+/**
+ * Replays from the log, each with a reader of its own.
+ *
+ * @param memories makes a lane's memory, given who knows of changes before its time
+ * @param live the stories that this process tells now
+ */
+record LogArchive(
+        Vertx vertx,
+        EventLog log,
+        FactSource source,
+        int lanes,
+        BiFunction<Integer, Function<ChangeId, Optional<LifeOfChange>>, LaneMemory> memories,
+        Function<Integer, LaneStory> live)
+        implements Feed.Archive {
 
     @Override
     public Future<Replay> open(Progress progress, Runnable signal) {

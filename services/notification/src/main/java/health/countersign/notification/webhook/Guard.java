@@ -9,8 +9,6 @@ import java.util.List;
 record Guard(Resolver resolver, AddressPolicy policy) {
     /** No address is left. */
     static final class RefusedException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         private final String code;
 
         RefusedException(String code, String sentence) {

@@ -8,18 +8,12 @@ import java.util.List;
  * Changes under keys, of which one key may have any number. The first stand in a list, the only form that earlier
  * versions know and go on reading; what would make the list too long for a record of the changelog has an entry each.
  */
-final class ChangeLists {
+record ChangeLists(Table table) {
     /** A list of so many is 670 KB; Kafka takes 1.4 MB as one record. */
     static final int LISTED = 10_000;
 
     private static final String MORE = "more|";
     private static final String COUNT = "count|";
-
-    private final Table table;
-
-    ChangeLists(Table table) {
-        this.table = table;
-    }
 
     /** The changes under this key, in the order in which they came or, where they are many, in any. */
     List<ChangeId> of(String key) {

@@ -8,15 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds the open changes that stand only together. Each of a group requires the one before it. */
-final class Groups {
-
-    private final Changes changes;
-    private final Waiting waiting;
-
-    Groups(Changes changes, Waiting waiting) {
-        this.changes = changes;
-        this.waiting = waiting;
-    }
+record Groups(Changes changes, Waiting waiting) {
 
     /** What goes into a batch with a change, in order: itself alone, or its group; nothing unless all are endorsed. */
     List<OpenChange> endorsed(OpenChange change) {

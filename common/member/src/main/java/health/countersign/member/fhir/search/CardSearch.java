@@ -14,16 +14,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Reads no more of a card than a search needs: a patient may have many thousand Observations. */
-final class CardSearch {
+record CardSearch(Resources resources, String type) {
     private static final Version FIRST = new Version(-1, 0);
-
-    private final Resources resources;
-    private final String type;
-
-    CardSearch(Resources resources, String type) {
-        this.resources = resources;
-        this.type = type;
-    }
 
     /** What can meet all these criteria, and perhaps more. */
     List<Resource> candidates(CardId card, List<Criterion> criteria) {

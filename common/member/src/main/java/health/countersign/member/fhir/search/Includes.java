@@ -13,16 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what comes along with a page, each resource once. */
-final class Includes {
-    private final Resources resources;
-    private final ReadAccess access;
-    private final Renderer renderer;
-
-    Includes(Resources resources, ReadAccess access, Renderer renderer) {
-        this.resources = resources;
-        this.access = access;
-        this.renderer = renderer;
-    }
+record Includes(Resources resources, ReadAccess access, Renderer renderer) {
 
     List<Resource> of(List<Resource> page, List<Include> includes) {
         Set<Version> matches = page.stream().map(Resource::version).collect(Collectors.toSet());

@@ -87,8 +87,6 @@ public final class BundleRun {
 
     /** Another request was first, so that this one is to be planned anew. */
     public static final class JoinedException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         JoinedException() {
             super("another request was first", null, false, false);
         }
@@ -96,7 +94,6 @@ public final class BundleRun {
 
     /** What was to be made only if it is not there is there, or is being made. */
     private static final class ExistsException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
         private final transient Optional<Resource> resource;
         private final transient Optional<ChangeId> change;
 

@@ -69,10 +69,7 @@ public final class CardJoiner {
                     }
                     return done;
                 })
-                .compose(v -> work.writePatiently(session -> {
-                    new Resources(session).compared(patients);
-                    return null;
-                }));
+                .compose(v -> work.changePatiently(session -> new Resources(session).compared(patients)));
     }
 
     /** What this organization may not propose stays undone: people can. */

@@ -145,7 +145,7 @@ public final class FhirWriter {
     /** The client has its answer to the change that has these claims: the same request is a new one. */
     void answered(ChangeId change, Set<RequestKey> claims) {
         answered.add(change);
-        work.write(session -> {
+        work.change(session -> {
                     Once once = new Once(session);
                     claims.stream()
                             .map(RequestKey::key)
@@ -153,7 +153,6 @@ public final class FhirWriter {
                                     .filter(made -> made.change().equals(change))
                                     .isPresent())
                             .forEach(once::forget);
-                    return null;
                 })
                 .onSuccess(v -> answered.remove(change));
     }

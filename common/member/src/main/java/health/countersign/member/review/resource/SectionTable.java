@@ -76,8 +76,6 @@ public final class SectionTable {
 
     /** A FHIR type that no section holds. */
     public static final class UnsupportedTypeException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         private final String type;
 
         UnsupportedTypeException(String type) {

@@ -1,5 +1,6 @@
 package health.countersign.member.store.engine;
 
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -12,20 +13,16 @@ final class CommitMark {
 
     /** The last statement of a transaction. */
     void leave(Session writer) {
-        transactions++;
-        writer.update(
-                "INSERT INTO meta (name, value) VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
-                name,
-                String.valueOf(transactions));
+        new Meta(writer).put(name, ++transactions);
     }
 
     /** Whether the last transaction is in the store; asked when it cannot be under way any more. */
     boolean isThere(Session session) {
-        return session.exists("SELECT 1 FROM meta WHERE name = ? AND value = ?", name, String.valueOf(transactions));
+        return new Meta(session).get(name).equals(Optional.of(String.valueOf(transactions)));
     }
 
     /** Nothing will be asked any more. */
     void remove(Session writer) {
-        writer.update("DELETE FROM meta WHERE name = ?", name);
+        new Meta(writer).remove(name);
     }
 }

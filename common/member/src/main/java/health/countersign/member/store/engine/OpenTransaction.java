@@ -13,7 +13,7 @@ import java.util.List;
  * or a later group failed as a whole.
  */
 final class OpenTransaction {
-    private static final long LONGEST_MILLIS = 250;
+    private static final long LONGEST_MILLIS = 1_000;
     /** While another process writes to the same file, too. */
     private static final long LONGEST_SHARED_MILLIS = 20;
 
@@ -54,9 +54,7 @@ final class OpenTransaction {
     }
 
     private void number() {
-        long last = session.one(
-                        "SELECT value FROM meta WHERE name = ?", row -> Long.parseLong(row.getString(1)), COMMITS)
-                .orElseGet(this::first);
+        long last = new Meta(session).get(COMMITS).map(Long::parseLong).orElseGet(this::first);
         if (commits != 0 && last != commits) {
             sharedUntil = begun + SHARED_NANOS;
         }
@@ -65,7 +63,7 @@ final class OpenTransaction {
 
     private long first() {
         long first = new SecureRandom().nextLong() >>> 2;
-        session.update("INSERT INTO meta (name, value) VALUES (?, ?)", COMMITS, String.valueOf(first));
+        new Meta(session).put(COMMITS, first);
         return first;
     }
 

@@ -24,8 +24,7 @@ public record PostgresConnections(PostgresSettings settings, Duration turn) {
 
     /** One connection, that may wait for the server, and be taken anew when the server was away. */
     HikariDataSource writer() {
-        HikariConfig config = pool("store writer", 1);
-        return new HikariDataSource(config);
+        return new HikariDataSource(pool("store writer", 1));
     }
 
     /** Each transaction on them sees one state. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One connection, for one thread at a time; statements are prepared once. */
@@ -59,6 +60,12 @@ public final class Session implements AutoCloseable {
         } catch (SQLException e) {
             throw failed(sql, e);
         }
+    }
+
+    /** All rows, by a key that each has once. */
+    public <K, V> Map<K, V> map(String sql, Row<K> key, Row<V> value, Object... arguments) {
+        return list(sql, row -> Map.entry(key.read(row), value.read(row)), arguments).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /** The first row. */

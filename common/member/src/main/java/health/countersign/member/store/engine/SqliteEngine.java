@@ -55,7 +55,7 @@ public final class SqliteEngine implements Engine {
         SQLiteDataSource source = source(file, settings.durability(), turn);
         List<Session> readers = new ArrayList<>();
         for (int i = 0; i < READERS; i++) {
-            readers.add(new Session(reader(source, settings)));
+            readers.add(new Session(connection(source, reads, settings.durability(), "query_only = true")));
         }
         Session writer = new Session(writer(source(reads, settings.durability(), turn), settings), new Written(true));
         Path latest = file.resolveSibling(file.getFileName() + "-latest");
@@ -188,23 +188,15 @@ public final class SqliteEngine implements Engine {
      * have failed.
      */
     private static Connection writer(SQLiteDataSource record, StoreSettings.File settings) throws SQLException {
-        Connection connection = connection(record, settings.file(), settings.durability());
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("PRAGMA other.cache_size = -" + CACHE_KIB);
-            statement.execute("PRAGMA wal_autocheckpoint = " + CHECKPOINT_PAGES);
-        }
-        return connection;
+        return connection(
+                record,
+                settings.file(),
+                settings.durability(),
+                "other.cache_size = -" + CACHE_KIB,
+                "wal_autocheckpoint = " + CHECKPOINT_PAGES);
     }
 
-    private static Connection reader(SQLiteDataSource view, StoreSettings.File settings) throws SQLException {
-        Connection connection = connection(view, settings.reads(), settings.durability());
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("PRAGMA query_only = true");
-        }
-        return connection;
-    }
-
-    private static Connection connection(SQLiteDataSource source, Path other, Durability durability)
+    private static Connection connection(SQLiteDataSource source, Path other, Durability durability, String... pragmas)
             throws SQLException {
         Connection connection = source.getConnection();
         try (PreparedStatement attach = connection.prepareStatement("ATTACH DATABASE ? AS other")) {
@@ -213,6 +205,9 @@ public final class SqliteEngine implements Engine {
         }
         try (Statement statement = connection.createStatement()) {
             statement.execute("PRAGMA other.synchronous = " + synchronous(durability));
+            for (String pragma : pragmas) {
+                statement.execute("PRAGMA " + pragma);
+            }
         }
         return connection;
     }

@@ -7,8 +7,6 @@ import org.sqlite.SQLiteErrorCode;
 
 /** The store cannot do it now, because it is away, busy or full; later it may. */
 public final class StoreAwayException extends StoreException implements PassingFailure {
-    private static final long serialVersionUID = 1L;
-
     /** The idle session timeout of a transaction, serialization failure, deadlock, lock and statement timeouts. */
     private static final Set<String> BUSY = Set.of("25P03", "40001", "40P01", "55P03", "57014");
 

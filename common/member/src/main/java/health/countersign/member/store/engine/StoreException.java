@@ -10,8 +10,6 @@ import org.sqlite.SQLiteException;
  * server what became of the last work fails without knowing.
  */
 public class StoreException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     public StoreException(String problem, Throwable cause) {
         super(problem, cause);
     }

@@ -5,7 +5,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * A file with what was written since the last commit, statement by statement: a commit writes every page on which
@@ -100,17 +100,13 @@ final class WriteJournal implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            file.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Uncheck.run(file::close);
     }
 
     /** The group at the end, or null if none that follows this commit stands there as a whole. */
     private byte[] read(long commit) throws IOException {
         ByteBuffer head = ByteBuffer.allocate(HEAD);
-        if (!fill(head, end) || !follows(head, commit)) {
+        if (!fill(head, end) || head.getLong(2 * Integer.BYTES) != commit) {
             return null;
         }
         int length = head.getInt(0);
@@ -119,10 +115,6 @@ final class WriteJournal implements AutoCloseable {
         }
         ByteBuffer group = ByteBuffer.allocate(length);
         return fill(group, end + HEAD) && checksum(group.array()) == head.getInt(Integer.BYTES) ? group.array() : null;
-    }
-
-    private static boolean follows(ByteBuffer head, long commit) {
-        return head.getLong(2 * Integer.BYTES) == commit;
     }
 
     private boolean fill(ByteBuffer buffer, long from) throws IOException {
@@ -139,20 +131,16 @@ final class WriteJournal implements AutoCloseable {
         return (int) checksum.getValue();
     }
 
-    private static byte[] encode(List<Write> writes) {
+    private static byte[] encode(List<Write> writes) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
-        try {
-            out.writeInt(writes.size());
-            for (Write write : writes) {
-                putBytes(out, write.sql().getBytes(StandardCharsets.UTF_8));
-                out.writeByte(write.arguments().size());
-                for (Object argument : write.arguments()) {
-                    put(out, argument);
-                }
+        out.writeInt(writes.size());
+        for (Write write : writes) {
+            putBytes(out, write.sql().getBytes(StandardCharsets.UTF_8));
+            out.writeByte(write.arguments().size());
+            for (Object argument : write.arguments()) {
+                put(out, argument);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
     }

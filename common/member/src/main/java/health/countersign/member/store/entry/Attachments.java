@@ -16,17 +16,11 @@ import java.util.List;
 import java.util.Locale;
 
 /** The files that entries name, and whether this organization has checked its own copy. */
-public final class Attachments {
+public record Attachments(Session session) {
     private static final String SELECT = "SELECT p.change_id, p.card, a.place, a.attachment, a.tries"
             + " FROM attachments a JOIN proposals p ON p.ord = a.ord ";
     private static final String THIS =
             " WHERE ord = (SELECT ord FROM proposals WHERE change_id = ?)" + " AND place = ? AND attachment = ?";
-
-    private final Session session;
-
-    public Attachments(Session session) {
-        this.session = session;
-    }
 
     /** What is known of a file here, the worst first. */
     public enum State {

@@ -12,13 +12,12 @@ import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.proposal.ProposalState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The entries of cards, every version of each, as far as this organization reads them. */
-public final class Entries {
+public record Entries(Session session) {
     private static final String COLUMNS = "p.change_id, e.place, e.section, e.type, e.id, e.body";
     static final String SELECT = "SELECT " + COLUMNS + " FROM entries e JOIN proposals p ON p.ord = e.ord";
     private static final String CURRENT = "SELECT " + COLUMNS + " FROM current_entries c JOIN entries e"
@@ -26,12 +25,6 @@ public final class Entries {
     /** By what is pending on the card: its entries may be many. */
     private static final String PROPOSED = SELECT + " WHERE e.ord IN (SELECT ord FROM pending_touches WHERE card = ?)"
             + " AND p.state IN (?, 'pending', 'endorsed') ORDER BY p.ord, e.place";
-
-    private final Session session;
-
-    public Entries(Session session) {
-        this.session = session;
-    }
 
     /** One version of an entry. */
     public record Stored(ChangeId change, int place, Section section, String type, String id, Bytes body) {
@@ -103,13 +96,11 @@ public final class Entries {
 
     /** The number of the proposal behind each committed entry, by its name. */
     public Map<String, Long> currentNumbers(CardId card) {
-        Map<String, Long> numbers = new HashMap<>();
-        session.list(
-                        "SELECT type, id, ord FROM current_entries WHERE card = ?",
-                        row -> Map.entry(row.getString(1) + "/" + row.getString(2), row.getLong(3)),
-                        card.value())
-                .forEach(entry -> numbers.put(entry.getKey(), entry.getValue()));
-        return numbers;
+        return session.map(
+                "SELECT type, id, ord FROM current_entries WHERE card = ?",
+                row -> row.getString(1) + "/" + row.getString(2),
+                row -> row.getLong(3),
+                card.value());
     }
 
     public List<Stored> current(CardId card, String type) {

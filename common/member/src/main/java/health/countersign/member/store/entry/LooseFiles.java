@@ -11,15 +11,9 @@ import java.util.Optional;
  * Files that perhaps no entry names. Only these are ever deleted: a read model that is being rebuilt knows few of the
  * files that are needed.
  */
-public final class LooseFiles {
+public record LooseFiles(Session session) {
     private static final String DUE = " ON CONFLICT (file) DO UPDATE SET keep_until = 0, attachment = NULL,"
             + " content_type = NULL, sender = NULL";
-
-    private final Session session;
-
-    public LooseFiles(Session session) {
-        this.session = session;
-    }
 
     /** A Binary, which its sender is about to name in an entry. */
     public record Upload(Attachment attachment, String contentType, String sender) {}

@@ -9,16 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds changes by what people have in hand: a transaction, or an entry and what it says. */
-public final class NamedChanges {
+public record NamedChanges(Session session) {
     private static final String UNCOMMITTED = "SELECT p.ord, p.change_id, p.section, e.body FROM proposals p"
             + " LEFT JOIN entries e ON e.ord = p.ord WHERE ";
     private static final String LATEST = " ORDER BY p.ord DESC, e.place LIMIT ?";
-
-    private final Session session;
-
-    public NamedChanges(Session session) {
-        this.session = session;
-    }
 
     /** A change, and the number that grows with each that came here. */
     public record Named(long ord, ChangeId change) {}

@@ -3,10 +3,8 @@ package health.countersign.member.store.entry;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.MalformedException;
 import health.countersign.domain.Section;
 import health.countersign.fhir.search.SearchValues;
-import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.entry.Resource.Version;
 import java.sql.ResultSet;
@@ -15,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Entries of changes that nobody has decided, as searches would find them. */
-public final class OpenEntries {
+public record OpenEntries(Session session) {
     private static final String COLUMNS = "SELECT p.change_id, p.card, p.ord, e.place, e.type, e.id, e.body";
     private static final String SELECT = COLUMNS + " FROM proposals p LEFT JOIN entries e ON e.ord = p.ord"
             + " WHERE p.state IN ('submitted', 'pending', 'endorsed') AND p.section = ? AND p.ord IN ";
@@ -29,12 +27,6 @@ public final class OpenEntries {
     private static final String ENDED =
             COLUMNS + " FROM proposals p JOIN entries e ON e.ord = p.ord WHERE" + STANDS + " AND p.section = ?";
 
-    private final Session session;
-
-    public OpenEntries(Session session) {
-        this.session = session;
-    }
-
     /** One of them; without an entry this organization has not taken it or cannot read it. */
     public record Open(ChangeId change, CardId card, Optional<Resource> entry) {
         private static Open row(ResultSet row) throws SQLException {
@@ -44,20 +36,12 @@ public final class OpenEntries {
                 return new Open(new ChangeId(row.getString(1)), card, Optional.empty());
             }
             String id = row.getString(6);
-            SearchValues values = values(Bytes.of(row.getBytes(7)));
+            SearchValues values = SearchValues.of(ResourceIndex.read(Bytes.of(row.getBytes(7))));
             Version version = new Version(row.getLong(3), row.getInt(4));
             return new Open(
                     new ChangeId(row.getString(1)),
                     card,
                     Optional.of(new Resource(version, type, id, card, id, 0, values)));
-        }
-
-        private static SearchValues values(Bytes body) {
-            try {
-                return SearchValues.of(FhirJson.read(body.array()));
-            } catch (MalformedException signedSo) {
-                return new SearchValues("");
-            }
         }
 
         /** Whether it is of one of these types, or may be. */

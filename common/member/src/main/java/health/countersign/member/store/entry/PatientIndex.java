@@ -9,17 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds cards by the Patient entries on them, of whichever organization. */
-public final class PatientIndex {
+public record PatientIndex(Session session) {
     static final String TYPE = "Patient";
 
     private static final int ENTRIES_AT_ONCE = 500;
     private static final String OPEN = "p.state IN ('submitted', 'pending', 'endorsed')";
-
-    private final Session session;
-
-    public PatientIndex(Session session) {
-        this.session = session;
-    }
 
     /**
      * Cards after this one, in the order of their ids, with a Patient that has this key, confirmed or about to be. As

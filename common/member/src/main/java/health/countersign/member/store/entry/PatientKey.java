@@ -3,10 +3,9 @@ package health.countersign.member.store.entry;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Digest;
-import health.countersign.domain.MalformedException;
-import health.countersign.member.review.resource.FhirJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** By what a person is looked for: a logical id, or an identifier, with or without its system. */
@@ -40,14 +39,9 @@ public record PatientKey(Digest digest) {
     }
 
     private static Stream<JsonNode> identifiers(Bytes resource) {
-        try {
-            JsonNode identifiers = FhirJson.read(resource.array()).path("identifier");
-            return Stream.iterate(
-                            0, place -> place < Math.min(identifiers.size(), MOST_IDENTIFIERS), place -> place + 1)
-                    .map(identifiers::path);
-        } catch (MalformedException unreadable) {
-            return Stream.empty();
-        }
+        JsonNode identifiers = ResourceIndex.read(resource).path("identifier");
+        return IntStream.range(0, Math.min(identifiers.size(), MOST_IDENTIFIERS))
+                .mapToObj(identifiers::path);
     }
 
     private static Stream<PatientKey> of(JsonNode identifier) {

@@ -27,17 +27,9 @@ import java.util.stream.Stream;
  * it: others count their entries from 1 as well. The first one on the ledger keeps it; every other gets an id that
  * follows from its card, its type and its own, so that it is the same after the read model was made anew.
  */
-public final class ResourceIndex {
+public record ResourceIndex(Session session, OrganizationId self) {
     private static final int ID_LENGTH = 32;
     private static final int ENTRIES_AT_ONCE = 500;
-
-    private final Session session;
-    private final OrganizationId self;
-
-    public ResourceIndex(Session session, OrganizationId self) {
-        this.session = session;
-        this.self = self;
-    }
 
     /** An entry under its name, and the height of the ledger at which it began. */
     private record Holder(String name, CardId card, String id, long height) {
@@ -151,7 +143,8 @@ public final class ResourceIndex {
         return Digest.of(text.getBytes(StandardCharsets.UTF_8)).hex().substring(0, ID_LENGTH);
     }
 
-    private static JsonNode read(Bytes body) {
+    /** What others have signed may be no JSON that we take. */
+    static JsonNode read(Bytes body) {
         try {
             return FhirJson.read(body.array());
         } catch (MalformedException unreadable) {
@@ -179,35 +172,12 @@ public final class ResourceIndex {
     }
 
     /**
-     * Completes what an earlier version of this program listed: with its name everywhere, and with the values and
-     * keys of all search parameters.
+     * Completes what an earlier version of this program listed: with its name everywhere, and with the values and keys
+     * of all search parameters.
      *
      * @return whether there may be more
      */
     public boolean complete() {
-        boolean moreNames = addNames();
-        boolean moreKeys = addValues();
-        return moreNames || moreKeys;
-    }
-
-    private boolean addNames() {
-        List<Resource> some = session.list(
-                "SELECT " + Resource.COLUMNS + " FROM resources r WHERE r.everywhere IS NULL LIMIT ?",
-                Resource::row,
-                ENTRIES_AT_ONCE);
-        session.updateEach(
-                "UPDATE resources SET everywhere = ? WHERE ord = ? AND place = ?",
-                some.stream()
-                        .map(resource -> new Object[] {
-                            everywhere(resource.card(), resource.type(), resource.id()),
-                            resource.version().ord(),
-                            resource.version().place()
-                        })
-                        .toList());
-        return some.size() == ENTRIES_AT_ONCE;
-    }
-
-    private boolean addValues() {
         List<Resource> some = session.list(
                 "SELECT " + Resource.COLUMNS + " FROM resources r WHERE r.edition = 0 LIMIT ?",
                 Resource::row,
@@ -221,11 +191,13 @@ public final class ResourceIndex {
                     SearchValues.of(read(resources.content(resource).body()));
             keys(resource.card(), resource.type(), values)
                     .forEach(key -> keys.add(new Object[] {key, version.ord(), version.place()}));
-            rows.add(new Object[] {values.text(), version.ord(), version.place()});
+            String everywhere = everywhere(resource.card(), resource.type(), resource.id());
+            rows.add(new Object[] {everywhere, values.text(), version.ord(), version.place()});
         }
         session.updateEach("INSERT INTO resource_keys (key, ord, place) VALUES (?, ?, ?) ON CONFLICT DO NOTHING", keys);
         session.updateEach(
-                "UPDATE resources SET search = ?, on_card = 1, edition = 1 WHERE ord = ? AND place = ?", rows);
+                "UPDATE resources SET everywhere = ?, search = ?, on_card = 1, edition = 1 WHERE ord = ? AND place = ?",
+                rows);
         return some.size() == ENTRIES_AT_ONCE;
     }
 

@@ -21,15 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Finds the committed entries as FHIR clients know them. */
-public final class Resources {
+public record Resources(Session session) {
     private static final int WITH_ONE_NUMBER = 100;
     private static final String SELECT = "SELECT " + Resource.COLUMNS + " FROM resources r ";
-
-    private final Session session;
-
-    public Resources(Session session) {
-        this.session = session;
-    }
 
     /** One version of an entry, as it was signed. */
     public record Content(ChangeId change, long changed, OrganizationId author, Bytes body) {}

@@ -8,12 +8,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** The epochs that the lanes have entered. */
-public final class Amendments {
-    private final Session session;
-
-    public Amendments(Session session) {
-        this.session = session;
-    }
+public record Amendments(Session session) {
 
     /**
      * A lane has entered a version.

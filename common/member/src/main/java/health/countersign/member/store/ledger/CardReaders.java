@@ -8,13 +8,7 @@ import health.countersign.member.store.engine.Session;
 import java.util.Set;
 
 /** To whom handovers and consents have opened what was written on a card before. */
-public final class CardReaders {
-
-    private final Session session;
-
-    public CardReaders(Session session) {
-        this.session = session;
-    }
+public record CardReaders(Session session) {
 
     /** Notes whom a committed change opens its card to. */
     public void add(CommittedChange change) {

@@ -14,12 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Open cards and their parties. */
-public final class Cards {
-    private final Session session;
-
-    public Cards(Session session) {
-        this.session = session;
-    }
+public record Cards(Session session) {
 
     /** The parties of a card that the ledger has open. */
     public Optional<Parties> parties(CardId card) {
@@ -67,6 +62,24 @@ public final class Cards {
                 "SELECT card FROM cards WHERE card > ? ORDER BY card LIMIT ?",
                 row -> new CardId(row.getString(1)),
                 after.map(CardId::value).orElse(""),
+                limit);
+    }
+
+    /** So many cards have these parties. */
+    public record Group(Parties parties, long cards) {}
+
+    public List<Group> groups() {
+        return session.list(
+                "SELECT parties, COUNT(*) FROM cards GROUP BY parties ORDER BY parties",
+                row -> new Group(StoredTree.parties(row.getBytes(1)), row.getLong(2)));
+    }
+
+    /** The first cards of these parties, in the order of their ids. */
+    public List<CardId> cards(Parties parties, int limit) {
+        return session.list(
+                "SELECT card FROM cards WHERE parties = ? ORDER BY card LIMIT ?",
+                row -> new CardId(row.getString(1)),
+                StoredTree.bytes(parties),
                 limit);
     }
 }

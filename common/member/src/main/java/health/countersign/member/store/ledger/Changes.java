@@ -13,20 +13,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The changes on the ledger that stand, and what else the ledger holds. */
-public final class Changes {
+public record Changes(Session session) {
     private static final String SELECT = "SELECT evidence, lane, seq, transaction_id, height, place FROM changes ";
-
-    private final Session session;
-
-    public Changes(Session session) {
-        this.session = session;
-    }
 
     /**
      * Something on the ledger that does not stand.
@@ -55,13 +48,11 @@ public final class Changes {
 
     /** Those of all changes of a card, without what only proves them: there may be thousands. */
     public Map<ChangeId, Receipt> receipts(CardId card) {
-        Map<ChangeId, Receipt> receipts = new HashMap<>();
-        session.list(
-                        "SELECT evidence, lane, seq, transaction_id, height, change_id FROM changes WHERE card = ?",
-                        row -> Map.entry(new ChangeId(row.getString(6)), receipt(row)),
-                        card.value())
-                .forEach(each -> receipts.put(each.getKey(), each.getValue()));
-        return receipts;
+        return session.map(
+                "SELECT evidence, lane, seq, transaction_id, height, change_id FROM changes WHERE card = ?",
+                row -> new ChangeId(row.getString(6)),
+                row -> receipt(row),
+                card.value());
     }
 
     /** The number of the change that comes after all that a card has up to this place of its lane. */

@@ -11,12 +11,7 @@ import health.countersign.member.store.proposal.Touches;
 import java.util.Optional;
 
 /** How far each lane is applied. */
-public final class Lanes {
-    private final Session session;
-
-    public Lanes(Session session) {
-        this.session = session;
-    }
+public record Lanes(Session session) {
 
     /** The last transaction of a lane that is applied. */
     public record Head(String transaction, long seq, long height) {}

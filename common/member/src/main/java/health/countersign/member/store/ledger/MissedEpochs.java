@@ -1,6 +1,7 @@
 package health.countersign.member.store.ledger;
 
 import health.countersign.domain.LedgerPosition;
+import health.countersign.member.store.engine.Meta;
 import health.countersign.member.store.engine.Session;
 import java.util.List;
 
@@ -8,26 +9,16 @@ import java.util.List;
  * A release that knows no epochs takes one for a fault, and all that comes after it. Nothing of that moves a card, so
  * its read model is mended by judging those transactions again.
  */
-public final class MissedEpochs {
-    private final Session session;
-
-    public MissedEpochs(Session session) {
-        this.session = session;
-    }
+public record MissedEpochs(Session session) {
 
     /** This version has found a whole transaction invalid: that stays so. */
     public void confirm(LedgerPosition fault) {
-        session.update(
-                "INSERT INTO meta (name, value) VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
-                name(fault.lane()),
-                String.valueOf(fault.seq()));
+        new Meta(session).put(name(fault.lane()), fault.seq());
     }
 
     /** Sets a lane back to before the faults at its end that an earlier release has found. */
     public void setBack(int lane, String genesis) {
-        long confirmed = session.one(
-                        "SELECT value FROM meta WHERE name = ?", row -> Long.parseLong(row.getString(1)), name(lane))
-                .orElse(0L);
+        long confirmed = new Meta(session).number(name(lane));
         List<Long> faults = session.list(
                 "SELECT seq FROM faults WHERE lane = ? AND seq > ? AND change_id IS NULL"
                         + " AND code IN ('lock', 'metadata') ORDER BY seq",

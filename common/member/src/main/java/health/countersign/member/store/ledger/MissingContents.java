@@ -5,6 +5,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Header;
 import health.countersign.domain.Section;
+import health.countersign.member.store.engine.Meta;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.engine.StoredTree;
 import health.countersign.member.store.proposal.ContentState;
@@ -16,18 +17,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Committed changes that this organization should read and cannot: their contents are not here, or are damaged. */
-public final class MissingContents {
+public record MissingContents(Session session) {
     private static final String SELECT = "SELECT m.change_id, m.card, m.section, "
             + " COALESCE(NULLIF(p.content, 'closed'), 'unavailable')"
             + " FROM missing_contents m LEFT JOIN proposals p ON p.change_id = m.change_id ";
     private static final String LISTED = "missing contents listed";
     private static final int AT_ONCE = 500;
-
-    private final Session session;
-
-    public MissingContents(Session session) {
-        this.session = session;
-    }
 
     /** One of them, and why. */
     public record Missing(ChangeId change, CardId card, Section section, ContentState why) {
@@ -79,7 +74,7 @@ public final class MissingContents {
 
     /** This organization reads more sections than before: what it has not got of them is to be listed. */
     public void listAgain() {
-        session.update("DELETE FROM meta WHERE name = ?", LISTED);
+        new Meta(session).remove(LISTED);
     }
 
     /**
@@ -90,7 +85,7 @@ public final class MissingContents {
      * @return where to go on; empty when all are listed
      */
     public Optional<ChangeId> listEarlier(Optional<ChangeId> after, Predicate<Header> reads) {
-        if (session.exists("SELECT 1 FROM meta WHERE name = ?", LISTED)) {
+        if (new Meta(session).get(LISTED).isPresent()) {
             return Optional.empty();
         }
         List<Map.Entry<ChangeId, Header>> some = session.list(
@@ -111,7 +106,7 @@ public final class MissingContents {
         if (some.size() == AT_ONCE) {
             return Optional.of(some.get(AT_ONCE - 1).getKey());
         }
-        session.update("INSERT INTO meta (name, value) VALUES (?, '') ON CONFLICT DO NOTHING", LISTED);
+        new Meta(session).put(LISTED, "");
         return Optional.empty();
     }
 }

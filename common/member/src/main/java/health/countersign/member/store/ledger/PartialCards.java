@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Cards of which this organization has a part only: every answer says so, lest "not shown" be taken for "none". */
-public final class PartialCards {
+public record PartialCards(Session session) {
     /** Why. */
     public enum Why {
         /** The card was handed to this organization without what was written before. */
@@ -23,12 +23,6 @@ public final class PartialCards {
         public String wire() {
             return wire;
         }
-    }
-
-    private final Session session;
-
-    public PartialCards(Session session) {
-        this.session = session;
     }
 
     public List<Why> of(CardId card) {

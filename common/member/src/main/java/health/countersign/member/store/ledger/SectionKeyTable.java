@@ -12,14 +12,8 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /** The keys of sections that this organization reads. */
-public final class SectionKeyTable {
+public record SectionKeyTable(Session session) {
     private static final String SELECT = "SELECT change_id, index_key, section_key FROM section_keys ";
-
-    private final Session session;
-
-    public SectionKeyTable(Session session) {
-        this.session = session;
-    }
 
     /** Keys, and the change that brought them. */
     public record SectionKeyRow(ChangeId change, SectionKeys keys) {}

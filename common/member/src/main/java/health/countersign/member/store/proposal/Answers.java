@@ -6,18 +6,12 @@ import health.countersign.domain.ChangeId;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.engine.StoredTree;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Answers as the log has them, and this organization's own as it wrote them. */
-public final class Answers {
-    private final Session session;
-
-    public Answers(Session session) {
-        this.session = session;
-    }
+public record Answers(Session session) {
 
     /**
      * Keeps an answer from the log, if it is its organization's first to this change.
@@ -36,13 +30,11 @@ public final class Answers {
 
     /** When the log took each organization's answer, as far as that is known. */
     public Map<String, Instant> times(ChangeId change) {
-        Map<String, Instant> times = new HashMap<>();
-        session.list(
-                        "SELECT organization, appended FROM answers WHERE change_id = ? AND appended > 0",
-                        row -> Map.entry(row.getString(1), Instant.ofEpochMilli(row.getLong(2))),
-                        change.hex())
-                .forEach(time -> times.put(time.getKey(), time.getValue()));
-        return times;
+        return session.map(
+                "SELECT organization, appended FROM answers WHERE change_id = ? AND appended > 0",
+                row -> row.getString(1),
+                row -> Instant.ofEpochMilli(row.getLong(2)),
+                change.hex());
     }
 
     /** What the log has; whether the signatures verify is for the caller to find out. */

@@ -7,14 +7,8 @@ import health.countersign.member.store.engine.StoredTree;
 import java.util.List;
 
 /** Drafts of batches that wait until this organization has applied what they continue; a few for each lane. */
-public final class EarlyDrafts {
+public record EarlyDrafts(Session session) {
     private static final int MOST = 8;
-
-    private final Session session;
-
-    public EarlyDrafts(Session session) {
-        this.session = session;
-    }
 
     /** Keeps a draft; of too many the furthest ahead is dropped. */
     public void add(BatchDrafted drafted) {

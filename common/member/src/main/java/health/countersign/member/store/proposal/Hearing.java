@@ -8,15 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** When organizations were heard in the log. */
-public final class Hearing {
+public record Hearing(Session session) {
     /** Of the latest proposals, so many are looked at: the question stays quick where somebody was never heard. */
     private static final int MOST = 200_000;
-
-    private final Session session;
-
-    public Hearing(Session session) {
-        this.session = session;
-    }
 
     /**
      * The latest proposal that an organization made or answered.

@@ -11,14 +11,8 @@ import java.util.function.Predicate;
  * What was asked for and is to be made once. It is kept together with the signed change, on the store's writer: whoever
  * asks again, or at the same time, meets that change.
  */
-public final class Once {
+public record Once(Session session) {
     private static final Duration KEPT = Duration.ofDays(3);
-
-    private final Session session;
-
-    public Once(Session session) {
-        this.session = session;
-    }
 
     /** What is asked for: a name that callers give to their request, or one that follows from it. */
     public record Key(String organization, String subject, String value) {}
@@ -33,7 +27,6 @@ public final class Once {
 
     /** Somebody asked for it before. */
     public static final class MadeException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
         private final transient Key key;
         private final transient Made made;
 

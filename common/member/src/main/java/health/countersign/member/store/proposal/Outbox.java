@@ -8,15 +8,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Signed proposals as they are sent, until some time after the ledger has them or nothing can become of them. */
-public final class Outbox {
-    private static final String FAILED = "EXISTS (SELECT 1 FROM proposals p WHERE p.change_id = outbox.change_id"
-            + " AND p.state IN ('rejected', 'expired')";
-
-    private final Session session;
-
-    public Outbox(Session session) {
-        this.session = session;
-    }
+public record Outbox(Session session) {
+    private static final String FAILED =
+            "SELECT 1 FROM proposals p WHERE p.change_id = outbox.change_id AND p.state IN ('rejected', 'expired')";
 
     /** A record as it is sent, the first time and every time after. */
     public record OutboxRecord(ChangeId change, int lane, CardId card, Bytes record) {}
@@ -55,13 +49,13 @@ public final class Outbox {
 
     /** Whether it has a proposal that was rejected or has expired. */
     public boolean holdsFailed() {
-        return session.exists("SELECT 1 FROM outbox WHERE " + FAILED + ")");
+        return session.exists("SELECT 1 FROM outbox WHERE EXISTS (" + FAILED + ")");
     }
 
     /** Removes the proposals of a lane that were rejected or have expired, and that the log took before this time. */
     public void removeFailed(int lane, Instant before) {
         session.update(
-                "DELETE FROM outbox WHERE lane = ? AND " + FAILED + " AND p.appended < ?)",
+                "DELETE FROM outbox WHERE lane = ? AND EXISTS (" + FAILED + " AND p.appended < ?)",
                 lane,
                 before.toEpochMilli());
     }

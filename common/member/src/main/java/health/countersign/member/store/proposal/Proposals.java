@@ -17,22 +17,15 @@ import health.countersign.member.store.engine.StoredTree;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The proposals of the store. */
-public final class Proposals {
+public record Proposals(Session session) {
     private static final String SELECT = "SELECT p.ord, p.state, p.content, p.appended, s.header, s.signature,"
             + " s.ciphertext, p.outcome, p.replaced_by FROM proposals p JOIN signed_proposals s ON s.ord = p.ord ";
     private static final String SUMMARY = "SELECT change_id, card, section, author, state, appended FROM proposals ";
-
-    private final Session session;
-
-    public Proposals(Session session) {
-        this.session = session;
-    }
 
     public Optional<StoredProposal> find(ChangeId change) {
         return session.one(SELECT + "WHERE p.change_id = ?", Proposals::row, change.hex());
@@ -71,13 +64,11 @@ public final class Proposals {
 
     /** When the log took the changes of a card, as far as that is known. */
     public Map<ChangeId, Instant> times(CardId card) {
-        Map<ChangeId, Instant> times = new HashMap<>();
-        session.list(
-                        "SELECT change_id, appended FROM proposals WHERE card = ? AND appended > 0",
-                        row -> Map.entry(new ChangeId(row.getString(1)), Instant.ofEpochMilli(row.getLong(2))),
-                        card.value())
-                .forEach(time -> times.put(time.getKey(), time.getValue()));
-        return times;
+        return session.map(
+                "SELECT change_id, appended FROM proposals WHERE card = ? AND appended > 0",
+                row -> new ChangeId(row.getString(1)),
+                row -> Instant.ofEpochMilli(row.getLong(2)),
+                card.value());
     }
 
     /** Committed changes of an organization to a section of a card that the log took between these times. */

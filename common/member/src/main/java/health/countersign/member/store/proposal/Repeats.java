@@ -7,14 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** This organization's own proposals that it makes again for as long as nobody decides them. */
-public final class Repeats {
+public record Repeats(Session session) {
     private static final String ORD = "(SELECT ord FROM proposals WHERE change_id = ?)";
-
-    private final Session session;
-
-    public Repeats(Session session) {
-        this.session = session;
-    }
 
     /** Keeps a proposal among them, and how long answers to it count, each time. */
     public void add(ChangeId change, Duration answers) {

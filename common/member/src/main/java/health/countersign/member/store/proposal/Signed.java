@@ -16,19 +16,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /** What this organization signed and the ledger does not have for certain: proposals, answers, and words on batches. */
-public final class Signed {
-    private static final Set<String> ENDED =
-            Set.of(ProposalState.COMMITTED.wire(), ProposalState.REJECTED.wire(), ProposalState.EXPIRED.wire());
-
-    private final Session session;
-
-    public Signed(Session session) {
-        this.session = session;
-    }
+public record Signed(Session session) {
 
     /**
      * One such word.
@@ -64,7 +55,8 @@ public final class Signed {
                         row.getInt(1),
                         Optional.of(new CardId(row.getString(2))),
                         row.getString(3),
-                        row.getString(4) != null && ENDED.contains(row.getString(4)))));
+                        row.getString(4) != null
+                                && ProposalState.of(row.getString(4)).isFinal())));
         words.addAll(session.list(
                 "SELECT p.card, p.change_id FROM proposals p JOIN signed_proposals s ON s.ord = p.ord"
                         + " WHERE p.ord IN (SELECT ord FROM pending_touches) AND p.state IN ('pending', 'endorsed')"

@@ -13,14 +13,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Which change made the current version of what, and which proposals would make the next. */
-public final class Touches {
+public record Touches(Session session) {
     private record Pending(ChangeId change, String base) {}
-
-    private final Session session;
-
-    public Touches(Session session) {
-        this.session = session;
-    }
 
     /** The committed version. */
     public Optional<ChangeId> current(CardId card, TouchKey key) {

@@ -2,6 +2,7 @@ package health.countersign.member.store.reads;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.store.engine.Meta;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.reads.Reads.Reading;
 import java.util.HashMap;
@@ -13,38 +14,32 @@ import java.util.Optional;
  * Reads that a first version recorded in the read model itself, which may be deleted and made anew. They are taken over
  * into the record; what is there already is not taken over again, so that this may end anywhere and begin anew.
  */
-public final class EarlierReads {
+public record EarlierReads(Session session) {
     private static final String TAKEN = "reads taken over";
-
-    private final Session session;
-
-    public EarlierReads(Session session) {
-        this.session = session;
-    }
 
     /** Whether the read model has some that may not have been taken over. */
     public boolean isLeft() {
-        return session.hasTable("reads") && count() != taken();
+        return session.hasTable("reads") && count() != new Meta(session).number(TAKEN);
     }
 
-    /** All of them are recorded. */
-    public void finish() {
-        session.update(
-                "INSERT INTO meta (name, value) VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
-                TAKEN,
-                String.valueOf(count()));
+    /**
+     * Takes over the reads of some cards after this one, on the store's writer.
+     *
+     * @return where to go on; empty when all are recorded
+     */
+    public Optional<String> takeOver(String after) {
+        List<String> cards = session.list(
+                "SELECT DISTINCT card FROM reads WHERE card > ? ORDER BY card LIMIT 200",
+                row -> row.getString(1),
+                after);
+        cards.stream().map(CardId::new).forEach(this::takeOver);
+        if (cards.isEmpty()) {
+            new Meta(session).put(TAKEN, count());
+        }
+        return cards.stream().reduce((earlier, later) -> later);
     }
 
-    /** Cards after this one that were read, in the order of their ids. */
-    public List<CardId> cards(Optional<CardId> after, int limit) {
-        return session.list(
-                "SELECT DISTINCT card FROM reads WHERE card > ? ORDER BY card LIMIT ?",
-                row -> new CardId(row.getString(1)),
-                after.map(CardId::value).orElse(""),
-                limit);
-    }
-
-    /** Records what is missing of a card; on the store's writer. */
+    /** Records what is missing of a card. */
     public void takeOver(CardId card) {
         List<Reading> earlier = session.list(
                 "SELECT at, organization, subject, what FROM reads WHERE card = ? ORDER BY at",
@@ -67,10 +62,5 @@ public final class EarlierReads {
 
     private long count() {
         return session.one("SELECT COUNT(*) FROM reads", row -> row.getLong(1)).orElseThrow();
-    }
-
-    private long taken() {
-        return session.one("SELECT value FROM meta WHERE name = ?", row -> Long.parseLong(row.getString(1)), TAKEN)
-                .orElse(0L);
     }
 }

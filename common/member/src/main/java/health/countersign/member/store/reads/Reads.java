@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The record of who read what: rows are added, and never changed. */
-public final class Reads {
+public record Reads(Session session) {
     /** Stands in the place of a card where somebody looked for a patient and found none. */
     public static final CardId NOBODY = new CardId("00000000-0000-0000-0000-000000000000");
 
@@ -24,12 +24,6 @@ public final class Reads {
 
     private static final String SELECT =
             "SELECT number, hash, at, organization, subject, card, what, reason FROM read_records ";
-
-    private final Session session;
-
-    public Reads(Session session) {
-        this.session = session;
-    }
 
     /**
      * One reading.

@@ -2,6 +2,7 @@ package health.countersign.member.store.reads;
 
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.store.engine.Meta;
 import health.countersign.member.store.engine.PostgresConnections;
 import health.countersign.member.store.engine.PostgresSettings;
 import health.countersign.member.store.engine.Session;
@@ -20,7 +21,7 @@ import java.util.Optional;
  * model can, so a service that comes up on another disk, path or database must not begin a second one unless it is told
  * to.
  */
-public final class RecordOfReads {
+public record RecordOfReads(Session session) {
     /** Of the read model: until it is clear that there never was another record. */
     private static final String DOUBTFUL = "record of reads may not be the first";
 
@@ -29,12 +30,6 @@ public final class RecordOfReads {
 
     /** Whoever takes part has said something of one of so many changes. */
     private static final int ENOUGH = 5_000;
-
-    private final Session session;
-
-    public RecordOfReads(Session session) {
-        this.session = session;
-    }
 
     /**
      * What there is before a store is opened.
@@ -98,18 +93,12 @@ public final class RecordOfReads {
      *
      * @param mayBegin whether somebody said that this is right
      */
-    public Void begin(Found found, boolean mayBegin) {
+    public void begin(Found found, boolean mayBegin) {
         if (mayBegin) {
-            settle();
+            new Meta(session).remove(DOUBTFUL);
         } else if (!found.view() && !found.record()) {
-            session.update(
-                    "INSERT INTO meta (name, value) VALUES (?, ?) ON CONFLICT DO NOTHING", DOUBTFUL, found.place());
+            new Meta(session).put(DOUBTFUL, found.place());
         }
-        return null;
-    }
-
-    private void settle() {
-        session.update("DELETE FROM meta WHERE name = ?", DOUBTFUL);
     }
 
     /**
@@ -118,21 +107,17 @@ public final class RecordOfReads {
      * @return why nobody may: a new record began although this organization was at work before
      */
     public Optional<StoreException> confirm(OrganizationId self) {
-        Optional<String> place = doubtful();
+        Optional<String> place = new Meta(session).get(DOUBTFUL);
         if (place.isPresent() && (hasSealed(self) || hasWritten(self))) {
             return place.map(RecordOfReads::missing);
         }
-        settle();
+        new Meta(session).remove(DOUBTFUL);
         return Optional.empty();
     }
 
     /** Whether it is not clear yet that there never was another record. */
     public boolean isDoubtful() {
-        return doubtful().isPresent();
-    }
-
-    private Optional<String> doubtful() {
-        return session.one("SELECT value FROM meta WHERE name = ?", row -> row.getString(1), DOUBTFUL);
+        return new Meta(session).get(DOUBTFUL).isPresent();
     }
 
     private boolean hasSealed(OrganizationId self) {

@@ -1,12 +1,11 @@
 package health.countersign.app.command.card;
 
 import health.countersign.app.chart.CardText;
-import java.util.concurrent.Callable;
+import health.countersign.app.command.option.ConsoleCommand;
+import health.countersign.app.console.Console;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign card}: a card as an organization sees it. */
 @Command(
@@ -26,10 +25,7 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })
-public final class CardCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class CardCommand extends ConsoleCommand {
     @Mixin
     private RecordOptions record;
 
@@ -37,7 +33,7 @@ public final class CardCommand implements Callable<Integer> {
     private boolean all;
 
     @Override
-    public Integer call() {
+    protected int run(Console console) {
         return record.show(spec, "/v1/cards/%s", (chart, sheet) -> new CardText(chart, sheet, all).write());
     }
 }

@@ -2,6 +2,7 @@ package health.countersign.app.command.card;
 
 import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.OwnService;
+import health.countersign.app.command.option.StatusText;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -118,9 +119,7 @@ record ClaimsSubmission(Console console, CallerOptions caller, Duration patience
     }
 
     private static List<JsonObject> claims(JsonObject report) {
-        return report.getJsonArray("claims").stream()
-                .map(JsonObject.class::cast)
-                .toList();
+        return StatusText.objects(report.getJsonArray("claims"));
     }
 
     private static Buffer read(Path file) {
@@ -130,7 +129,7 @@ record ClaimsSubmission(Console console, CallerOptions caller, Duration patience
             }
             return Buffer.buffer(Files.readAllBytes(file));
         } catch (IOException unreadable) {
-            throw new CommandFailure(Exit.USAGE, "cannot read the file " + file, unreadable);
+            throw CommandFailure.usage("cannot read the file " + file, unreadable);
         }
     }
 
@@ -141,8 +140,7 @@ record ClaimsSubmission(Console console, CallerOptions caller, Duration patience
                 Files.createDirectories(folder);
                 Files.writeString(answer, texts.getString(kind));
             } catch (IOException unwritable) {
-                throw new CommandFailure(
-                        Exit.USAGE, "the claims are sent, but " + answer + " cannot be written", unwritable);
+                throw CommandFailure.usage("the claims are sent, but " + answer + " cannot be written", unwritable);
             }
             console.line("  wrote " + answer);
         }

@@ -3,6 +3,7 @@ package health.countersign.app.command.card;
 import health.countersign.app.command.option.ArgumentCheck;
 import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.CommandGroup;
+import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.command.option.StatusText;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
@@ -15,14 +16,10 @@ import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign erasure}: erases a section or a card, when all who hold it agree. */
 @Command(
@@ -63,13 +60,7 @@ public final class ErasureCommand extends CommandGroup {
                 "  countersign erasure propose 6f1c2f0e-… --whole-card"
             },
             exitCodeList = {"0:It is proposed.", REFUSED, USAGE, AWAY})
-    static final class Propose implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec;
-
-        @Mixin
-        private CallerOptions caller;
-
+    static final class Propose extends ServiceCommand {
         @Parameters(paramLabel = "CARD", description = "Id of the card.")
         private String card;
 
@@ -80,13 +71,12 @@ public final class ErasureCommand extends CommandGroup {
         private boolean wholeCard;
 
         @Override
-        public Integer call() {
+        protected int run(Console console) {
             JsonObject body = body();
             String path = "/v1/cards/%s/erasures".formatted(caller.card(card));
             String change = caller.ask(api -> api.post(path, body.toBuffer(), Optional.empty()))
                     .json()
                     .getString("change");
-            Console console = Console.of(spec);
             console.line("proposed the erasure " + change);
             console.line("next: each of the other holders approves or refuses it. This shows their answers:");
             console.line("  " + caller.in(ShellLine.of("erasure", "status", change)));
@@ -117,16 +107,9 @@ public final class ErasureCommand extends CommandGroup {
             description = "Shows the erasures that are not decided.",
             footer = "  countersign erasure list --dir data",
             exitCodeList = {"0:Success.", REFUSED, USAGE, AWAY})
-    static final class Undecided implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec;
-
-        @Mixin
-        private CallerOptions caller;
-
+    static final class Undecided extends ServiceCommand {
         @Override
-        public Integer call() {
-            Console console = Console.of(spec);
+        protected int run(Console console) {
             List<JsonObject> reports = StatusText.objects(
                     caller.ask(api -> api.get("/v1/erasures")).json().getJsonArray("erasures"));
             if (reports.isEmpty()) {
@@ -150,22 +133,15 @@ public final class ErasureCommand extends CommandGroup {
             },
             footer = "  countersign erasure approve 81dadf9d…",
             exitCodeList = {"0:It is approved.", REFUSED, USAGE, AWAY})
-    static final class Approve implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec;
-
-        @Mixin
-        private CallerOptions caller;
-
+    static final class Approve extends ServiceCommand {
         @Parameters(paramLabel = "CHANGE", description = "Id of the erasure.")
         private String change;
 
         @Override
-        public Integer call() {
+        protected int run(Console console) {
             ChangeId id = ArgumentCheck.change(change);
             ErasureReport report = ErasureReport.of(caller, id, 0);
             answer(caller, id, JsonObject.of("approve", true));
-            Console console = Console.of(spec);
             console.line("approved the erasure of " + report.subject());
             console.line("When all of %s have agreed, each destroys every entry there, with all its versions and keys. "
                             .formatted(String.join(", ", report.holders()))
@@ -180,13 +156,7 @@ public final class ErasureCommand extends CommandGroup {
             description = "Ends an erasure, because your organization must keep what it would erase.",
             footer = "  countersign erasure refuse 81dadf9d… --keep-until 2036-12-31",
             exitCodeList = {"0:It is refused.", REFUSED, USAGE, AWAY})
-    static final class Refuse implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec;
-
-        @Mixin
-        private CallerOptions caller;
-
+    static final class Refuse extends ServiceCommand {
         @Parameters(paramLabel = "CHANGE", description = "Id of the erasure.")
         private String change;
 
@@ -198,13 +168,12 @@ public final class ErasureCommand extends CommandGroup {
         private String keepUntil;
 
         @Override
-        public Integer call() {
+        protected int run(Console console) {
             ChangeId id = ArgumentCheck.change(change);
             LocalDate date = date();
             ErasureReport report = ErasureReport.of(caller, id, 0);
             answer(caller, id, JsonObject.of("keepUntil", date.toString()));
-            Console.of(spec)
-                    .line("refused the erasure of %s: it must be kept until %s".formatted(report.subject(), date));
+            console.line("refused the erasure of %s: it must be kept until %s".formatted(report.subject(), date));
             return Exit.OK;
         }
 
@@ -212,8 +181,8 @@ public final class ErasureCommand extends CommandGroup {
             try {
                 return LocalDate.parse(keepUntil);
             } catch (DateTimeParseException none) {
-                throw new CommandFailure(
-                        Exit.USAGE, "--keep-until: '%s' is no date such as 2036-12-31".formatted(keepUntil), none);
+                throw CommandFailure.usage(
+                        "--keep-until: '%s' is no date such as 2036-12-31".formatted(keepUntil), none);
             }
         }
     }

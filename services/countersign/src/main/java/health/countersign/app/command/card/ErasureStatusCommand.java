@@ -2,8 +2,8 @@ package health.countersign.app.command.card;
 
 import health.countersign.app.client.Blocking;
 import health.countersign.app.command.option.ArgumentCheck;
-import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.OwnService;
+import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -16,14 +16,10 @@ import health.countersign.ledger.Ed25519;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign erasure status}: answers and receipts. */
 @Command(
@@ -40,7 +36,7 @@ import picocli.CommandLine.Spec;
             "3:Cannot reach the service.",
             "4:Answers or receipts are still missing."
         })
-final class ErasureStatusCommand implements Callable<Integer> {
+final class ErasureStatusCommand extends ServiceCommand {
     private static final int LONGEST_REQUEST_SECONDS = 20;
     private static final long LOOK_AGAIN_MILLIS = 1_000;
 
@@ -58,12 +54,6 @@ final class ErasureStatusCommand implements Callable<Integer> {
         }
     }
 
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CallerOptions caller;
-
     @Parameters(paramLabel = "CHANGE", description = "Id of the erasure.")
     private String change;
 
@@ -74,7 +64,7 @@ final class ErasureStatusCommand implements Callable<Integer> {
     private int seconds;
 
     @Override
-    public Integer call() {
+    protected int run(Console console) {
         ChangeId id = ArgumentCheck.change(change);
         if (seconds < 0) {
             throw CommandFailure.usage("--wait must not be negative");

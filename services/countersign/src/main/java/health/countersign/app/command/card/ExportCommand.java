@@ -3,6 +3,7 @@ package health.countersign.app.command.card;
 import health.countersign.app.command.option.ArgumentCheck;
 import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.LedgerOptions;
+import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -28,13 +29,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign export}: a pack, which a machine without network can verify. */
 @Command(
@@ -58,13 +56,7 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage, or the file cannot be written.",
             "3:Cannot reach the service or the ledger."
         })
-public final class ExportCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CallerOptions caller;
-
+public final class ExportCommand extends ServiceCommand {
     @Mixin
     private LedgerOptions options;
 
@@ -87,7 +79,7 @@ public final class ExportCommand implements Callable<Integer> {
     private URI tendermint;
 
     @Override
-    public Integer call() throws Exception {
+    protected int run(Console console) throws Exception {
         NavigableSet<CardId> wanted = wanted();
         Consortium consortium = options.consortium(caller.directory(), Ed25519.preferred());
         byte[] file = options.bytes(caller.directory());
@@ -107,11 +99,11 @@ public final class ExportCommand implements Callable<Integer> {
             lanes(vertx, export, consortium, api);
             pack.finish(file);
         } catch (IOException unwritable) {
-            throw new CommandFailure(Exit.USAGE, "%s cannot be written".formatted(out), unwritable);
+            throw CommandFailure.usage("%s cannot be written".formatted(out), unwritable);
         } finally {
             vertx.close().await();
         }
-        Console.of(spec).line("%s: %,d bytes".formatted(out, Files.size(out)));
+        console.line("%s: %,d bytes".formatted(out, Files.size(out)));
         return Exit.OK;
     }
 
@@ -164,8 +156,8 @@ public final class ExportCommand implements Callable<Integer> {
             LedgerWalk.Range range = new LedgerWalk(ledger)
                     .range(consortium.lanes())
                     .await()
-                    .orElseThrow(() -> new CommandFailure(
-                            Exit.NO, "the ledger at %s has none of the consortium's lanes".formatted(api)));
+                    .orElseThrow(() ->
+                            CommandFailure.no("the ledger at %s has none of the consortium's lanes".formatted(api)));
             try (Progress progress = Console.of(spec).progress("blocks read", range.blocks())) {
                 long transactions = export.lanes(consortium.lanes(), ledger, range, progress::at);
                 Console.of(spec)

@@ -1,29 +1,24 @@
 package health.countersign.app.command.card;
 
 import health.countersign.app.command.option.ArgumentCheck;
-import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.OwnService;
+import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.command.option.StatusText;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
+import health.countersign.client.Response;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign handover}: gives a card other parties. */
 @Command(
@@ -43,14 +38,7 @@ import picocli.CommandLine.Spec;
             "3:Cannot reach the service.",
             "4:No decision within the given time."
         })
-public final class HandoverCommand implements Callable<Integer> {
-    private static final int LONGEST_REQUEST_SECONDS = 20;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CallerOptions caller;
+public final class HandoverCommand extends ServiceCommand {
 
     @Parameters(paramLabel = "CARD", description = "Id of the card.")
     private String card;
@@ -77,7 +65,7 @@ public final class HandoverCommand implements Callable<Integer> {
     private int seconds = 60;
 
     @Override
-    public Integer call() {
+    protected int run(Console console) {
         if (added.isEmpty() && removed.isEmpty() && !history) {
             throw CommandFailure.usage("name the parties to --add or to --remove");
         }
@@ -88,10 +76,8 @@ public final class HandoverCommand implements Callable<Integer> {
                 .put("history", history)
                 .put("reason", reason)
                 .toBuffer();
-        JsonObject report = outcome(caller.ask(api -> api.post(path + "/parties", body, Optional.empty()))
-                .json()
-                .getString("change"));
-        Console console = Console.of(spec);
+        Response taken = caller.ask(api -> api.post(path + "/parties", body, Optional.empty()));
+        JsonObject report = caller.outcome(taken.json().getString("change"), seconds);
         String state = report.getString("state");
         if (state.equals("committed")) {
             console.line("the parties of the card are " + String.join(", ", parties));
@@ -125,23 +111,5 @@ public final class HandoverCommand implements Callable<Integer> {
         removed.forEach(parties::remove);
         parties.addAll(added);
         return parties;
-    }
-
-    /** The report of the change, or of the one that took its place. */
-    private JsonObject outcome(String first) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        String change = first;
-        while (true) {
-            String path = "/v1/proposals/" + change;
-            int left = (int) Math.max(0, TimeUnit.NANOSECONDS.toSeconds(end - System.nanoTime()));
-            JsonObject report = caller.ask(
-                            api -> api.get(path, Duration.ofSeconds(Math.min(left, LONGEST_REQUEST_SECONDS))))
-                    .json();
-            if (report.containsKey("replacedBy")) {
-                change = report.getString("replacedBy");
-            } else if (report.getBoolean("final") || left == 0) {
-                return report;
-            }
-        }
     }
 }

@@ -1,11 +1,10 @@
 package health.countersign.app.command.card;
 
 import health.countersign.app.chart.HistoryText;
-import java.util.concurrent.Callable;
+import health.countersign.app.command.option.ConsoleCommand;
+import health.countersign.app.console.Console;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign history}: every change of a card, and who signed it. */
 @Command(
@@ -22,15 +21,12 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })
-public final class HistoryCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class HistoryCommand extends ConsoleCommand {
     @Mixin
     private RecordOptions record;
 
     @Override
-    public Integer call() {
+    protected int run(Console console) {
         return record.show(spec, "/v1/cards/%s/history", (chart, sheet) -> new HistoryText(chart, sheet).write());
     }
 }

@@ -12,9 +12,8 @@ import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
 import health.countersign.app.console.PrettyJson;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.function.BiConsumer;
+import org.apache.commons.io.function.Uncheck;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -65,11 +64,7 @@ final class RecordOptions {
 
     /** What the service answers, with numbers as they were written. */
     private JsonNode ask(String path) {
-        try {
-            return JSON.readTree(body(path));
-        } catch (IOException noJson) {
-            throw new UncheckedIOException("the answer of a service is JSON", noJson);
-        }
+        return Uncheck.get(() -> JSON.readTree(body(path)));
     }
 
     private byte[] body(String path) {

@@ -1,5 +1,6 @@
 package health.countersign.app.command.card;
 
+import health.countersign.app.client.Blocking;
 import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.OwnService;
 import health.countersign.app.console.Console;
@@ -12,7 +13,6 @@ import health.countersign.client.RestClient;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import io.vertx.core.Vertx;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,22 +30,20 @@ record RecordsSubmission(Console console, CallerOptions caller, boolean onlyCall
 
     /** @param card the card to which all entries go, if the caller names one */
     Submission.Result send(FhirRecords records, Optional<String> card, String reason) {
-        Vertx vertx = Vertx.vertx();
+
         String query = "?reason="
                 + URLEncoder.encode(reason.isBlank() ? "imported from FHIR records" : reason, StandardCharsets.UTF_8)
                 + card.map(id -> "&card=" + id).orElse("");
         try (Progress progress = console.progress("entries", records.entries().size())) {
             Function<Section, OrganizationId> authors = authors();
-            Map<OrganizationId, RestClient> services = Stream.of(Section.values())
-                    .map(authors)
-                    .distinct()
-                    .collect(Collectors.toMap(id -> id, id -> caller.service(vertx, id)));
             Submission.Settings settings = new Submission.Settings(authors, query, patience, AT_ONCE);
-            return new Submission(vertx, services::get, settings, progress)
-                    .run(records.entries())
-                    .await();
-        } finally {
-            vertx.close().await();
+            return Blocking.run(vertx -> {
+                Map<OrganizationId, RestClient> services = Stream.of(Section.values())
+                        .map(authors)
+                        .distinct()
+                        .collect(Collectors.toMap(id -> id, id -> caller.service(vertx, id)));
+                return new Submission(vertx, services::get, settings, progress).run(records.entries());
+            });
         }
     }
 

@@ -1,6 +1,7 @@
 package health.countersign.app.command.card;
 
-import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.ServiceCommand;
+import health.countersign.app.command.option.StatusText;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -20,16 +21,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign submit}: submits one change, or all entries of FHIR files, and waits until they are decided. */
 @Command(
@@ -60,13 +59,7 @@ import picocli.CommandLine.Spec;
             "3:Cannot reach a service.",
             "4:No decision within --wait, or a claim waits for its patient or visit."
         })
-public final class SubmitCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CallerOptions caller;
-
+public final class SubmitCommand extends ServiceCommand {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
@@ -90,7 +83,7 @@ public final class SubmitCommand implements Callable<Integer> {
             paramLabel = "ENTRY=CHANGE",
             description = "For a correction: the entry, such as Observation/7, and the id of the change that it was "
                     + "last in. May be repeated.")
-    private java.util.Map<String, String> bases = new java.util.TreeMap<>();
+    private Map<String, String> bases = new TreeMap<>();
 
     @Option(
             names = "--wait",
@@ -109,8 +102,7 @@ public final class SubmitCommand implements Callable<Integer> {
     private Path answers;
 
     @Override
-    public Integer call() {
-        Console console = Console.of(spec);
+    protected int run(Console console) {
         if (answers != null || files.stream().anyMatch(ClaimsSubmission::isX12)) {
             return sendClaims(console);
         }
@@ -130,7 +122,7 @@ public final class SubmitCommand implements Callable<Integer> {
                 .json();
         console.line("change " + accepted.getString("change"));
         console.line("card   " + accepted.getString("card"));
-        return noWait ? Exit.OK : tell(console, outcome(accepted.getString("change")));
+        return noWait ? Exit.OK : tell(console, caller.outcome(accepted.getString("change"), Math.max(2, seconds)));
     }
 
     private int sendClaims(Console console) {
@@ -212,9 +204,7 @@ public final class SubmitCommand implements Callable<Integer> {
         Change change = Change.of(reason);
         records.entries().forEach(entry -> change.entry(Buffer.buffer(withId(entry))));
         if (!bases.isEmpty()) {
-            JsonObject tree = new JsonObject();
-            bases.forEach(tree::put);
-            change.with("bases", tree);
+            change.with("bases", JsonObject.mapFrom(bases));
         }
         return change;
     }
@@ -227,37 +217,19 @@ public final class SubmitCommand implements Callable<Integer> {
         return edits.apply(entry.body().array());
     }
 
-    /** Asks until the outcome is final or the time is over. */
-    private JsonObject outcome(String change) {
-        long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
-        JsonObject proposal;
-        do {
-            int left = (int) Duration.ofNanos(end - System.nanoTime()).toSeconds();
-            proposal = caller.ask(api -> api.get("/v1/proposals/" + change, Duration.ofSeconds(Math.max(1, left))))
-                    .json();
-        } while (!proposal.getBoolean("final", false) && System.nanoTime() < end);
-        return proposal;
-    }
-
     private static int tell(Console console, JsonObject proposal) {
         String state = proposal.getString("state");
         console.line("state  " + state);
-        proposal.getJsonArray("approvals", new JsonArray()).forEach(each -> {
-            JsonObject approval = (JsonObject) each;
+        StatusText.objects(proposal.getJsonArray("approvals", new JsonArray())).forEach(approval -> {
             console.line(
                     "  approved by %s (%s)".formatted(approval.getString("organization"), approval.getString("basis")));
             approval.getJsonArray("remarks", new JsonArray())
                     .forEach(remark -> console.line(remark(approval.getString("organization"), (JsonObject) remark)));
         });
-        proposal.getJsonArray("refusals", new JsonArray()).forEach(each -> {
-            JsonObject refusal = (JsonObject) each;
-            console.line("  refused by %s: %s"
-                    .formatted(
-                            refusal.getString("organization"),
-                            refusal.getJsonArray("reasons").stream()
-                                    .map(String::valueOf)
-                                    .collect(Collectors.joining(", "))));
-        });
+        for (JsonObject refusal : StatusText.objects(proposal.getJsonArray("refusals", new JsonArray()))) {
+            String reasons = StatusText.names(refusal.getJsonArray("reasons"));
+            console.line("  refused by %s: %s".formatted(refusal.getString("organization"), reasons));
+        }
         if (state.equals("committed")) {
             console.line("  receipt " + proposal.getJsonObject("receipt").encode());
             return Exit.OK;

@@ -3,6 +3,7 @@ package health.countersign.app.command.card;
 import health.countersign.app.client.Blocking;
 import health.countersign.app.command.option.ArgumentCheck;
 import health.countersign.app.command.option.CallerOptions;
+import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -21,16 +22,12 @@ import io.vertx.core.json.JsonObject;
 import java.net.ConnectException;
 import java.net.URI;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign watch}: follows the steps of changes. */
 @Command(
@@ -52,13 +49,7 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })
-public final class WatchCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CallerOptions caller;
-
+public final class WatchCommand extends ServiceCommand {
     @Option(
             names = "--from",
             paramLabel = "CURSOR",
@@ -93,8 +84,7 @@ public final class WatchCommand implements Callable<Integer> {
     private final AtomicReference<String> reached = new AtomicReference<>("");
 
     @Override
-    public Integer call() {
-        Console console = Console.of(spec);
+    protected int run(Console console) {
         JsonObject filter = filter();
         URI notification = caller.notification();
         Supplier<String> token = caller.watchingToken();
@@ -197,7 +187,7 @@ public final class WatchCommand implements Callable<Integer> {
 
         @Override
         public void ended(ProblemException refused) {
-            done.tryFail(new CommandFailure(Exit.NO, sentence(refused.problem())));
+            done.tryFail(CommandFailure.no(sentence(refused.problem())));
         }
 
         @Override

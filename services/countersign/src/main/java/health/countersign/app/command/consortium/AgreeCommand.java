@@ -76,7 +76,7 @@ final class AgreeCommand extends FoundingStep {
         List<AmendmentFile> open = history.map(known -> open(service, known, given))
                 .orElseGet(() -> given.stream().toList());
         if (open.isEmpty()) {
-            throw new CommandFailure(Exit.NO, "no amendment waits for signatures");
+            throw CommandFailure.no("no amendment waits for signatures");
         }
         if (fingerprint == null) {
             open.forEach(file -> show(console, history.map(known -> service), file));
@@ -85,8 +85,8 @@ final class AgreeCommand extends FoundingStep {
         AmendmentFile chosen = open.stream()
                 .filter(file -> file.fingerprint().equalsIgnoreCase(fingerprint))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure(
-                        Exit.NO, "not signed: the amendment has another fingerprint. Read it without --fingerprint"));
+                .orElseThrow(() -> CommandFailure.no(
+                        "not signed: the amendment has another fingerprint. Read it without --fingerprint"));
         return sign(console, service, chosen);
     }
 
@@ -127,8 +127,7 @@ final class AgreeCommand extends FoundingStep {
         }
         AmendmentFile file = given.get();
         if (!file.before().document().equals(history.latest().document())) {
-            throw new CommandFailure(
-                    Exit.NO,
+            throw CommandFailure.no(
                     "the amendment follows version %d, but your service is at %d: draft it again, or let that catch up"
                             .formatted(file.before().version(), history.latest().version()));
         }

@@ -39,7 +39,7 @@ public final class BackboneOptions {
         if (ledger.size() != streams.size()) {
             throw CommandFailure.usage("give as many --ledger-stream as --ledger");
         }
-        return new Backbone.Plain(
+        return Backbone.plain(
                 kafka,
                 IntStream.range(0, ledger.size())
                         .mapToObj(i -> new LedgerAddress(ledger.get(i), streams.get(i)))

@@ -1,7 +1,6 @@
 package health.countersign.app.command.consortium;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.console.Exit;
 import health.countersign.domain.LedgerChain;
 import health.countersign.ledger.tendermint.TendermintNode;
 import java.io.IOException;
@@ -27,7 +26,7 @@ final class ChainOption {
         try {
             return TendermintNode.chain(Files.readAllBytes(genesis));
         } catch (IOException | RuntimeException none) {
-            throw new CommandFailure(Exit.USAGE, genesis + " is not a genesis.json of Tendermint", none);
+            throw CommandFailure.usage(genesis + " is not a genesis.json of Tendermint", none);
         }
     }
 }

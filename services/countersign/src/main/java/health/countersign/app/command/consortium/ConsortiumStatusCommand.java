@@ -1,7 +1,7 @@
 package health.countersign.app.command.consortium;
 
-import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.OwnService;
+import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.command.option.StatusText;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -15,11 +15,7 @@ import health.countersign.member.charter.History;
 import health.countersign.member.founding.Terms;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign consortium status}. */
 @Command(
@@ -36,16 +32,9 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })
-final class ConsortiumStatusCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private CallerOptions caller;
-
+final class ConsortiumStatusCommand extends ServiceCommand {
     @Override
-    public Integer call() {
-        Console console = Console.of(spec);
+    protected int run(Console console) {
         OwnService service = new OwnService(caller);
         History history = service.history();
         Response status = service.status();

@@ -1,31 +1,25 @@
 package health.countersign.app.command.consortium;
 
+import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
-import health.countersign.app.console.Exit;
 import health.countersign.domain.MalformedException;
 import java.io.IOException;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** A command that writes files of a consortium. */
-abstract class FoundingStep implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+abstract class FoundingStep extends ConsoleCommand {
     /** Takes the step; gives the exit code. */
     abstract int take(Console console) throws IOException;
 
     @Override
-    public final Integer call() {
+    protected final int run(Console console) {
         try {
-            return take(Console.of(spec));
+            return take(console);
         } catch (IOException unwritable) {
             throw CommandFailure.unreachable(
                     "the consortium cannot be written: " + unwritable.getMessage(), unwritable);
         } catch (MalformedException | IllegalArgumentException unusable) {
-            throw new CommandFailure(Exit.USAGE, unusable.getMessage(), unusable);
+            throw CommandFailure.usage(unusable.getMessage(), unusable);
         }
     }
 }

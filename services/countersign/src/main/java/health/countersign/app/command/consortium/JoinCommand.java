@@ -73,7 +73,7 @@ final class JoinCommand extends FoundingStep {
             return Exit.NO;
         }
         if (!fingerprint.equalsIgnoreCase(file.fingerprint())) {
-            throw new CommandFailure(Exit.NO, "not signed: the file has the fingerprint " + file.fingerprint());
+            throw CommandFailure.no("not signed: the file has the fingerprint " + file.fingerprint());
         }
         ProgramPorts ports = settings.ports()
                 .servicesAt(file.contacts().stream()
@@ -103,7 +103,7 @@ final class JoinCommand extends FoundingStep {
                     .formatted(amendment));
         }
         if (!Form.known().containsAll(file.amendment().forms())) {
-            throw new CommandFailure(Exit.NO, "not signed: this program cannot read all forms. Upgrade it first");
+            throw CommandFailure.no("not signed: this program cannot read all forms. Upgrade it first");
         }
         if (Files.exists(files.consortium())
                 && !ConsortiumFile.read(files.consortium(), Ed25519.preferred())

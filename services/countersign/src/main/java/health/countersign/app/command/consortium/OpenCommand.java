@@ -1,5 +1,6 @@
 package health.countersign.app.command.consortium;
 
+import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -12,13 +13,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign consortium open}. */
 @Command(
@@ -33,10 +31,7 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage.",
             "3:Cannot reach the ledger in time."
         })
-final class OpenCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class OpenCommand extends ConsoleCommand {
     @Parameters(paramLabel = "DIR", description = "Directory of the consortium, or the genesis.json in it.")
     private Path directory;
 
@@ -51,10 +46,10 @@ final class OpenCommand implements Callable<Integer> {
     private int patience;
 
     @Override
-    public Integer call() {
+    protected int run(Console console) {
         List<Transaction> genesis = genesis();
         LaneOpening.open(backbone.backbone().ledger(), genesis, Duration.ofSeconds(patience));
-        Console.of(spec).line("%d lanes are open".formatted(genesis.size()));
+        console.line("%d lanes are open".formatted(genesis.size()));
         return Exit.OK;
     }
 

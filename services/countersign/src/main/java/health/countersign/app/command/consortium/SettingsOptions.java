@@ -4,7 +4,7 @@ import health.countersign.app.console.Console;
 import health.countersign.app.console.ShellLine;
 import health.countersign.app.consortium.ConsortiumFolder;
 import health.countersign.app.consortium.OrganizationFolder;
-import health.countersign.app.consortium.PostgresBackbone;
+import health.countersign.app.consortium.PostgresViews;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.ProgramPorts;
 import java.io.IOException;
@@ -47,9 +47,8 @@ final class SettingsOptions {
         if (postgres == null) {
             folder.writeApart(backbone.backbone(), ports);
         } else {
-            PostgresBackbone views = new PostgresBackbone(backbone.backbone(), postgres);
-            folder.writeApart(views, ports);
-            views.writeScript(folder, directory.resolve("postgres.sql"));
+            folder.writeApart(backbone.backbone().onPostgres(postgres), ports);
+            PostgresViews.writeScript(folder, directory.resolve("postgres.sql"));
         }
         for (OrganizationFolder organization : folder.organizations()) {
             console.line("%s (%s)".formatted(organization.organization().name(), organization.service()));

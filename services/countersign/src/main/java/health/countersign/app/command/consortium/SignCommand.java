@@ -45,7 +45,7 @@ final class SignCommand extends FoundingStep {
         FoundingFile file = FoundingFile.read(copies, Ed25519.preferred());
         home.requireNamedIn(file);
         if (fingerprint != null && !fingerprint.equalsIgnoreCase(file.fingerprint())) {
-            throw new CommandFailure(Exit.NO, "not signed: the file has the fingerprint " + file.fingerprint());
+            throw CommandFailure.no("not signed: the file has the fingerprint " + file.fingerprint());
         }
         if (fingerprint == null) {
             Terms.of(file).forEach(console::line);

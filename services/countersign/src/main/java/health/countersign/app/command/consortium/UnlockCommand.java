@@ -87,7 +87,7 @@ final class UnlockCommand extends FoundingStep {
         AmendmentFile chosen = agreed.stream()
                 .filter(file -> file.fingerprint().equalsIgnoreCase(fingerprint))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure(Exit.NO, "not sealed: no agreed amendment has this fingerprint"));
+                .orElseThrow(() -> CommandFailure.no("not sealed: no agreed amendment has this fingerprint"));
         OfflineKeys keys = offline.keys(caller.directory().files(), caller.organization());
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (!round(console, service, keys, chosen)) {
@@ -138,7 +138,7 @@ final class UnlockCommand extends FoundingStep {
         History history = service.history();
         boolean decided = history.has(file.amendment());
         if (!decided && history.latest().version() >= file.amendment().version()) {
-            throw new CommandFailure(Exit.NO, "not sealed: lane 0 has entered another amendment");
+            throw CommandFailure.no("not sealed: lane 0 has entered another amendment");
         }
         int count = Math.min(lanes.size(), decided ? file.before().document().lanes() : 1);
         for (int lane = 0; lane < count; lane++) {

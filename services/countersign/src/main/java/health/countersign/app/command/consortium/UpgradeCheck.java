@@ -61,8 +61,7 @@ final class UpgradeCheck {
 
     private static void requireAll(String name, List<?> known, List<String> forms) {
         if (!known.containsAll(forms)) {
-            throw new CommandFailure(
-                    Exit.NO, "not signed: %s cannot read all new forms. Upgrade it first".formatted(name));
+            throw CommandFailure.no("not signed: %s cannot read all new forms. Upgrade it first".formatted(name));
         }
     }
 

@@ -1,11 +1,10 @@
 package health.countersign.app.command.option;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.console.Exit;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import java.util.Collection;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
 /** Checks arguments, so that a misspelt word is an error and not something to wait for. */
 public final class ArgumentCheck {
@@ -15,24 +14,23 @@ public final class ArgumentCheck {
     public static void requireOneOf(String option, Collection<String> chosen, Collection<?> allowed) {
         Collection<String> names = allowed.stream().map(Object::toString).toList();
         chosen.stream().filter(word -> !names.contains(word)).findFirst().ifPresent(word -> {
-            throw CommandFailure.usage("%s: '%s' is not one of %s"
-                    .formatted(option, word, names.stream().collect(Collectors.joining(", "))));
+            throw CommandFailure.usage("%s: '%s' is not one of %s".formatted(option, word, String.join(", ", names)));
         });
     }
 
     public static ChangeId change(String text) {
-        try {
-            return new ChangeId(text);
-        } catch (IllegalArgumentException none) {
-            throw new CommandFailure(Exit.USAGE, text + " is not the id of a change", none);
-        }
+        return id(text, "a change", ChangeId::new);
     }
 
     public static CardId card(String text) {
+        return id(text, "a card", CardId::new);
+    }
+
+    static <T> T id(String text, String of, Function<String, T> read) {
         try {
-            return new CardId(text);
+            return read.apply(text);
         } catch (IllegalArgumentException none) {
-            throw new CommandFailure(Exit.USAGE, text + " is not the id of a card", none);
+            throw CommandFailure.usage(text + " is not the id of " + of, none);
         }
     }
 }

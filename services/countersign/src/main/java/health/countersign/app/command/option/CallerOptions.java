@@ -12,9 +12,12 @@ import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -25,6 +28,7 @@ import picocli.CommandLine.Option;
 public final class CallerOptions {
     private static final String SUBJECT = "countersign-cli";
     private static final String USUAL = "hospital-a";
+    private static final int LONGEST_REQUEST_SECONDS = 20;
 
     @Mixin
     private DirectoryOption directory;
@@ -53,14 +57,9 @@ public final class CallerOptions {
     /** The organization for which the caller speaks. */
     public OrganizationId organization() {
         String name = name();
-        if (url == null) {
-            return directory.member("--as", name);
-        }
-        try {
-            return new OrganizationId(name);
-        } catch (IllegalArgumentException malformed) {
-            throw new CommandFailure(Exit.USAGE, name + " is not the id of an organization", malformed);
-        }
+        return url == null
+                ? directory.member("--as", name)
+                : ArgumentCheck.id(name, "an organization", OrganizationId::new);
     }
 
     private String name() {
@@ -83,12 +82,7 @@ public final class CallerOptions {
 
     /** The same for an organization that is worked out only if the caller gives no token. */
     public Supplier<String> tokenFor(Supplier<OrganizationId> speaker) {
-        if (token != null) {
-            return () -> token;
-        }
-        LocalTokens issuer = LocalTokens.of(directory.files());
-        OrganizationId id = speaker.get();
-        return () -> issuer.tokenAt(id, id, SUBJECT, Scopes.ALL);
+        return token(speaker, (issuer, id) -> issuer.tokenAt(id, id, SUBJECT, Scopes.ALL));
     }
 
     /** The address that the caller gave. */
@@ -98,25 +92,25 @@ public final class CallerOptions {
 
     /** A token for each stream; one at another address than that of --dir is the organization's own. */
     public Supplier<String> watchingToken() {
-        return token((issuer, id) ->
-                url == null ? issuer.watching(id, SUBJECT, Scopes.ALL) : issuer.token(id, SUBJECT, Scopes.ALL));
+        return token(
+                this::organization,
+                (issuer, id) ->
+                        url == null ? issuer.watching(id, SUBJECT, Scopes.ALL) : issuer.token(id, SUBJECT, Scopes.ALL));
     }
 
-    private Supplier<String> token(BiFunction<LocalTokens, OrganizationId, String> issue) {
+    private Supplier<String> token(
+            Supplier<OrganizationId> speaker, BiFunction<LocalTokens, OrganizationId, String> issue) {
         if (token != null) {
             return () -> token;
         }
         LocalTokens issuer = LocalTokens.of(directory.files());
-        OrganizationId id = organization();
+        OrganizationId id = speaker.get();
         return () -> issue.apply(issuer, id);
     }
 
     /** The organization's service. */
     public URI service() {
-        if (url != null) {
-            return url;
-        }
-        return directory.addresses().services().get(organization());
+        return url != null ? url : directory.addresses().services().get(organization());
     }
 
     /** The service of an organization, called for itself: any of this machine, or the one at the given address. */
@@ -124,9 +118,7 @@ public final class CallerOptions {
         if (isElsewhere()) {
             return client(vertx, service(), token());
         }
-        LocalTokens issuer = LocalTokens.of(directory.files());
-        return client(
-                vertx, directory.addresses().services().get(id), () -> issuer.tokenAt(id, id, SUBJECT, Scopes.ALL));
+        return client(vertx, directory.addresses().services().get(id), tokenFor(() -> id));
     }
 
     /** Whether only one service can be spoken to, at an address or with a token of the caller. */
@@ -155,6 +147,20 @@ public final class CallerOptions {
         URI service = service();
         Supplier<String> tokens = token();
         return reply(service, vertx -> request.apply(client(vertx, service, tokens)));
+    }
+
+    /** The report of a change, or of the one that took its place, once it is final or so many seconds are over. */
+    public JsonObject outcome(String change, int seconds) {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        JsonObject report = JsonObject.of("change", change);
+        long left;
+        do {
+            String path = "/v1/proposals/" + report.getString("replacedBy", report.getString("change"));
+            left = Math.max(0, TimeUnit.NANOSECONDS.toSeconds(end - System.nanoTime()));
+            Duration wait = Duration.ofSeconds(Math.min(left, LONGEST_REQUEST_SECONDS));
+            report = ask(api -> api.get(path, wait)).json();
+        } while (report.containsKey("replacedBy") || (!report.getBoolean("final") && left > 0));
+        return report;
     }
 
     /** A service at an address; {@code token} is asked for each request. */

@@ -1,17 +1,12 @@
 package health.countersign.app.command.option;
 
+import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** A command that only has others below it: called alone, it shows its help. */
-public abstract class CommandGroup implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public abstract class CommandGroup extends ConsoleCommand {
     @Override
-    public final Integer call() {
+    protected final int run(Console console) {
         spec.commandLine().usage(spec.commandLine().getOut());
         return Exit.USAGE;
     }

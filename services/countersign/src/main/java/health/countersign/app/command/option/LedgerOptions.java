@@ -1,7 +1,6 @@
 package health.countersign.app.command.option;
 
 import health.countersign.app.console.CommandFailure;
-import health.countersign.app.console.Exit;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.SignatureVerifier;
@@ -41,8 +40,8 @@ public final class LedgerOptions {
         try {
             return ConsortiumFile.of(bytes(directory), signatures);
         } catch (MalformedException | MalformedJsonException | IllegalArgumentException damaged) {
-            throw new CommandFailure(
-                    Exit.USAGE, "%s is not a valid consortium file: %s".formatted(file, damaged.getMessage()), damaged);
+            throw CommandFailure.usage(
+                    "%s is not a valid consortium file: %s".formatted(file, damaged.getMessage()), damaged);
         }
     }
 
@@ -52,7 +51,7 @@ public final class LedgerOptions {
         try {
             return Files.readAllBytes(file);
         } catch (IOException missing) {
-            throw new CommandFailure(Exit.USAGE, "cannot read the consortium file " + file, missing);
+            throw CommandFailure.usage("cannot read the consortium file " + file, missing);
         }
     }
 

@@ -51,13 +51,10 @@ public final class OwnService {
         try {
             return ConsortiumFile.read(file, ed25519);
         } catch (IOException unreadable) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    "cannot read %s: name your consortium's directory with --dir".formatted(file),
-                    unreadable);
+            throw CommandFailure.usage(
+                    "cannot read %s: name your consortium's directory with --dir".formatted(file), unreadable);
         } catch (MalformedException | MalformedJsonException damaged) {
-            throw new CommandFailure(
-                    Exit.USAGE, "%s cannot be used: %s".formatted(file, damaged.getMessage()), damaged);
+            throw CommandFailure.usage("%s cannot be used: %s".formatted(file, damaged.getMessage()), damaged);
         }
     }
 
@@ -98,8 +95,7 @@ public final class OwnService {
                 service,
                 vertx -> CallerOptions.client(vertx, service, () -> "none").get(AMENDMENTS));
         if (NO_SUCH_ROUTE.contains(reply.status())) {
-            throw new CommandFailure(
-                    Exit.NO, "the service at %s knows no amendments: upgrade it first".formatted(service));
+            throw CommandFailure.no("the service at %s knows no amendments: upgrade it first".formatted(service));
         }
         return CallerOptions.done(reply);
     }

@@ -127,7 +127,7 @@ public record StatusText(JsonObject status) {
         return IntStream.range(0, list.size()).mapToObj(list::getJsonObject).toList();
     }
 
-    static String names(JsonArray ids) {
+    public static String names(JsonArray ids) {
         return ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 

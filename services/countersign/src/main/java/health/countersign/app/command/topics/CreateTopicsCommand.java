@@ -1,5 +1,6 @@
 package health.countersign.app.command.topics;
 
+import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.Exit;
@@ -13,7 +14,6 @@ import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.Tally;
 import health.countersign.platform.settings.Settings;
-import health.countersign.platform.settings.SettingsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,11 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code countersign topics create}. */
 @Command(
@@ -43,10 +40,7 @@ import picocli.CommandLine.Spec;
             "2:Invalid usage or invalid settings.",
             "3:Cannot reach Kafka."
         })
-final class CreateTopicsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class CreateTopicsCommand extends ConsoleCommand {
     @Option(
             names = "--settings",
             paramLabel = "FILE",
@@ -68,9 +62,9 @@ final class CreateTopicsCommand implements Callable<Integer> {
     private Set<String> restored = Set.of();
 
     @Override
-    public Integer call() {
-        OperatorSettings settings = settings();
-        Console console = Console.of(spec);
+    protected int run(Console console) {
+        // From the file alone: what a service's environment says is not meant for this.
+        OperatorSettings settings = Settings.read(OperatorSettings.class, Optional.of(file), Map.of());
         Epoch founded = founded(settings.consortium());
         Epoch stated =
                 settings.amendments().map(saved -> amended(founded, saved)).orElse(founded);
@@ -82,20 +76,11 @@ final class CreateTopicsCommand implements Callable<Integer> {
         return Exit.OK;
     }
 
-    /** From the file alone: what a service's environment says is not meant for this. */
-    private OperatorSettings settings() {
-        try {
-            return Settings.read(OperatorSettings.class, Optional.of(file), Map.of());
-        } catch (SettingsException unusable) {
-            throw new CommandFailure(Exit.USAGE, unusable.getMessage(), unusable);
-        }
-    }
-
     private static Epoch founded(Path consortium) {
         try {
             return Epoch.first(ConsortiumFile.read(consortium, Ed25519.preferred()));
         } catch (IOException unreadable) {
-            throw new CommandFailure(Exit.USAGE, "cannot read " + consortium, unreadable);
+            throw CommandFailure.usage("cannot read " + consortium, unreadable);
         }
     }
 
@@ -103,8 +88,7 @@ final class CreateTopicsCommand implements Callable<Integer> {
         Epoch epoch = founded;
         for (Amendment amendment : amendments(saved)) {
             if (!Tally.counts(epoch, amendment, Ed25519.preferred())) {
-                throw new CommandFailure(
-                        Exit.USAGE,
+                throw CommandFailure.usage(
                         "%s has an amendment that does not count after version %d".formatted(saved, epoch.version()));
             }
             epoch = epoch.next(amendment);
@@ -120,10 +104,10 @@ final class CreateTopicsCommand implements Callable<Integer> {
                 return all.stream().map(Amendment::of).toList();
             }
         } catch (IOException unreadable) {
-            throw new CommandFailure(Exit.USAGE, "cannot read " + saved, unreadable);
+            throw CommandFailure.usage("cannot read " + saved, unreadable);
         } catch (MalformedJsonException | MalformedException malformed) {
-            throw new CommandFailure(Exit.USAGE, other, malformed);
+            throw CommandFailure.usage(other, malformed);
         }
-        throw new CommandFailure(Exit.USAGE, other);
+        throw CommandFailure.usage(other);
     }
 }

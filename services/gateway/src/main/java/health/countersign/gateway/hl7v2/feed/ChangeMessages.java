@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Reads the versions that a change has made, and writes a message for each that v2 has one for. */
-final class ChangeMessages {
+record ChangeMessages(FhirServer fhir, FeedSettings settings) {
     private static final String TYPE = "resourceType";
     private static final String REPORT = "DiagnosticReport";
     private static final List<String> SENT =
@@ -36,16 +36,8 @@ final class ChangeMessages {
             "entered-in-error",
             "A11");
 
-    private final FhirServer fhir;
-    private final FeedSettings settings;
-
     /** A change as its messages name it. */
     private record Change(String id, String author, String time) {}
-
-    ChangeMessages(FhirServer fhir, FeedSettings settings) {
-        this.fhir = fhir;
-        this.settings = settings;
-    }
 
     /** Patients first, then visits. Results that a report of the change lists go with that report. */
     Future<List<Buffer>> of(JsonNode provenance, String author) {

@@ -18,20 +18,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Turns numbers and their assigning authorities into identifiers. */
-final class Identifiers {
+record Identifiers(Dialect dialect, Segment header) {
     private static final Pattern OID = Pattern.compile("[0-2](\\.(0|[1-9]\\d*+)){2,40}");
     private static final String TYPES = Codes.HL7 + "v2-0203";
 
     /** Types of numbers that an organization gives its own patients; others, such as a family's, may be shared. */
     private static final Set<String> OWN_TYPES = Set.of("", "MR", "PI", "PT", "PN", "MRN", "MRT");
-
-    private final Dialect dialect;
-    private final Segment header;
-
-    Identifiers(Dialect dialect, Segment header) {
-        this.dialect = dialect;
-        this.header = header;
-    }
 
     /** The system of an authority, from its name, its universal id and the type of that. */
     Optional<String> system(String name, String universal, String type) {

@@ -2,8 +2,6 @@ package health.countersign.gateway.hl7v2.wire;
 
 /** A message cannot be taken, for a reason that its answer names. */
 public final class UnusableException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final transient Finding finding;
 
     public UnusableException(Finding.Code code, String place, String text) {

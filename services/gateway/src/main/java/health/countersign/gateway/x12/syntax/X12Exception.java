@@ -2,8 +2,6 @@ package health.countersign.gateway.x12.syntax;
 
 /** A file or a claim cannot be taken. The message is for its sender, and may name what it says: it is never logged. */
 public final class X12Exception extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final String code;
 
     public X12Exception(String code, String sentence) {

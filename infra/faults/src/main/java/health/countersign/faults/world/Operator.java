@@ -1,0 +1,44 @@
+package health.countersign.faults.world;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+
+/** Kafka as somebody sees it whom brokers refuse nothing. Blocks. */
+public record Operator(Map<String, Object> client) {
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    /** Up to where these partitions are written. */
+    Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
+        try (KafkaConsumer<byte[], byte[]> consumer = consumer()) {
+            return consumer.endOffsets(partitions);
+        }
+    }
+
+    /** The committed records from these offsets, or from the oldest that are there, to where the partitions end now. */
+    public List<ConsumerRecord<byte[], byte[]>> read(Map<TopicPartition, Long> from) {
+        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+        try (KafkaConsumer<byte[], byte[]> consumer = consumer()) {
+            consumer.assign(from.keySet());
+            from.forEach(consumer::seek);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(from.keySet());
+            while (ends.keySet().stream().anyMatch(each -> consumer.position(each) < ends.get(each))) {
+                consumer.poll(POLL).forEach(records::add);
+            }
+        }
+        return records;
+    }
+
+    private KafkaConsumer<byte[], byte[]> consumer() {
+        Map<String, Object> reading = new HashMap<>(client);
+        reading.putAll(Map.of("isolation.level", "read_committed", "auto.offset.reset", "earliest"));
+        return new KafkaConsumer<>(reading, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+}
