@@ -66,6 +66,10 @@ start() { # jar classes.gz commit arguments...
     quick=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC)
     # Where it pays off, it has a third less to do if it copies only short methods into others.
     local busy=(-XX:+UseParallelGC -XX:MaxInlineLevel=6 -XX:FreqInlineSize=80 -XX:InlineSmallCode=500)
+    # A heap and room for classes that have to grow are collected as a whole at each step.
+    busy+=(-XX:InitialRAMPercentage=5 -XX:MetaspaceSize=256m)
+    # Where Linux gives huge pages only to who asks: with small ones, much time goes into finding addresses.
+    ! grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled || busy+=(-XX:+UseTransparentHugePages)
     for word in "$@"; do
         case "$word" in
             -*) ;;

@@ -88,7 +88,7 @@ public final class CanonicalJson {
                 i = requirePair(string, i);
             }
         }
-        out.append(string, plain, string.length()).append('"');
+        out.append(string.substring(plain)).append('"'); // a whole string is copied at once, a range char by char
     }
 
     /** The index of the second surrogate; one that stands alone has no UTF-8 form. */

@@ -2,9 +2,9 @@ package health.countersign.fhir.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Where a search parameter looks in a resource: field names joined by dots, lists are walked through.
@@ -12,19 +12,11 @@ import java.util.stream.StreamSupport;
  * references to that type, and {@code telecom?phone} contact points of that system.
  * {@code extension(URL)} is the extension with that address.
  */
-final class ElementPath {
+record ElementPath(List<Step> steps, String filter) {
     private static final Pattern STEP = Pattern.compile("([^.(]+)(?:\\(([^)]+)\\))?");
 
-    private final List<Step> steps;
-    private final String filter;
-
     /** @param url of the extension that is meant; null for other fields */
-    private record Step(String field, String url) {}
-
-    private ElementPath(List<Step> steps, String filter) {
-        this.steps = steps;
-        this.filter = filter;
-    }
+    record Step(String field, String url) {}
 
     static ElementPath of(String text) {
         String[] parts = text.split("\\?", 2);
@@ -43,30 +35,34 @@ final class ElementPath {
                 : field.substring(0, end) + Character.toUpperCase(field.charAt(end + 1)) + field.substring(end + 2);
     }
 
-    Stream<JsonNode> in(JsonNode resource) {
-        Stream<JsonNode> found = Stream.of(resource);
-        for (Step step : steps) {
-            found = found.flatMap(node -> field(node, step.field()));
-            if (step.url() != null) {
-                found = found.filter(node -> step.url().equals(node.path("url").textValue()));
+    /** Every organization does this for each parameter of each entry, and most find nothing: so no streams. */
+    void find(JsonNode resource, Consumer<JsonNode> found) {
+        follow(resource, 0, found);
+    }
+
+    private void follow(JsonNode node, int at, Consumer<JsonNode> found) {
+        if (at == steps.size()) {
+            if (filter.isEmpty() || isKept(node)) {
+                found.accept(node);
+            }
+        } else if (node.has(steps.get(at).field())) {
+            enter(node.get(steps.get(at).field()), at, found);
+        } else {
+            for (Map.Entry<String, JsonNode> each : node.properties()) {
+                if (isChoice(each.getKey(), steps.get(at).field())) {
+                    enter(each.getValue(), at, found);
+                }
             }
         }
-        return filter.isEmpty() ? found : found.filter(this::isKept);
     }
 
-    private static Stream<JsonNode> field(JsonNode node, String field) {
-        JsonNode value = node.get(field);
-        return value == null ? choices(node, field) : each(value);
-    }
-
-    private static Stream<JsonNode> each(JsonNode value) {
-        return value.isArray() ? StreamSupport.stream(value.spliterator(), false) : Stream.of(value);
-    }
-
-    private static Stream<JsonNode> choices(JsonNode node, String field) {
-        return node.properties().stream()
-                .filter(each -> isChoice(each.getKey(), field))
-                .flatMap(each -> each(each.getValue()));
+    private void enter(JsonNode value, int at, Consumer<JsonNode> found) {
+        String url = steps.get(at).url();
+        for (JsonNode each : value.isArray() ? value : List.of(value)) {
+            if (url == null || url.equals(each.path("url").textValue())) {
+                follow(each, at + 1, found);
+            }
+        }
     }
 
     private static boolean isChoice(String name, String field) {

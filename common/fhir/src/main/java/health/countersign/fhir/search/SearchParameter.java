@@ -2,7 +2,7 @@ package health.countersign.fhir.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /**
  * One parameter by which resources of a type are searched for.
@@ -25,7 +25,7 @@ public record SearchParameter(String name, Kind kind, List<ElementPath> paths, L
         return name.startsWith("_");
     }
 
-    Stream<JsonNode> in(JsonNode resource) {
-        return paths.stream().flatMap(path -> path.in(resource));
+    void find(JsonNode resource, Consumer<JsonNode> found) {
+        paths.forEach(path -> path.find(resource, found));
     }
 }

@@ -35,14 +35,14 @@ public record SearchValues(String text) {
     /** The values of a resource; none if its type is not searched for. */
     public static SearchValues of(JsonNode resource) {
         Set<String> lines = new LinkedHashSet<>();
-        SearchTable.r4()
-                .of(resource.path("resourceType").asText(""))
-                .values()
-                .forEach(parameter -> parameter
-                        .in(resource)
-                        .flatMap(node -> values(parameter.kind(), node))
-                        .takeWhile(value -> lines.size() < MOST)
-                        .forEach(value -> lines.add("\n" + parameter.name() + "=" + value)));
+        for (SearchParameter parameter :
+                SearchTable.r4().of(resource.path("resourceType").asText("")).values()) {
+            parameter.find(
+                    resource,
+                    node -> values(parameter.kind(), node)
+                            .takeWhile(value -> lines.size() < MOST)
+                            .forEach(value -> lines.add("\n" + parameter.name() + "=" + value)));
+        }
         return new SearchValues(String.join("", lines));
     }
 
@@ -163,8 +163,11 @@ public record SearchValues(String text) {
 
     /** Without control characters and halves of characters, which not every database takes. */
     private static String oneLine(String text) {
-        return text.chars().allMatch(letter -> letter >= ' ' && letter < 127)
-                ? text
-                : ODD.matcher(text).replaceAll(" ");
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) >= 127) {
+                return ODD.matcher(text).replaceAll(" ");
+            }
+        }
+        return text;
     }
 }

@@ -29,6 +29,7 @@ final class WriteJournal implements AutoCloseable {
     /** Length, checksum, and the number of the commit. */
     private static final int HEAD = Integer.BYTES + Integer.BYTES + Long.BYTES;
 
+    private static final int USUAL_GROUP = 8 * 1024;
     private static final int NULL = 0;
     private static final int NUMBER = 1;
     private static final int TEXT = 2;
@@ -132,7 +133,7 @@ final class WriteJournal implements AutoCloseable {
     }
 
     private static byte[] encode(List<Write> writes) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(USUAL_GROUP);
         DataOutputStream out = new DataOutputStream(bytes);
         out.writeInt(writes.size());
         for (Write write : writes) {
