@@ -20,7 +20,7 @@ record StoreStart(Engine engine) {
     String run(RecordOfReads.Found found, boolean mayBeginRecord) throws IOException, SQLException {
         // Before the tables change: whoever is told to delete a read model that is too old loses no reads.
         Optional<String> next =
-                Optional.of("").filter(first -> onWriter(session -> new EarlierReads(session).isLeft()));
+                Optional.of("").filter(first -> with(engine.reader(), session -> new EarlierReads(session).isLeft()));
         while (next.isPresent()) {
             String after = next.get();
             next = inTransaction(session -> new EarlierReads(session).takeOver(after));
@@ -43,7 +43,7 @@ record StoreStart(Engine engine) {
     }
 
     private <T> T inTransaction(Function<Session, T> work) {
-        return onWriter(session -> {
+        return with(engine.writer(), session -> {
             engine.begin(session);
             T result = work.apply(session);
             engine.keep(session, true, () -> {});
@@ -51,8 +51,7 @@ record StoreStart(Engine engine) {
         });
     }
 
-    private <T> T onWriter(Function<Session, T> work) {
-        Session session = engine.writer();
+    private <T> T with(Session session, Function<Session, T> work) {
         try {
             return work.apply(session);
         } finally {
