@@ -13,6 +13,13 @@
   <artifactId>countersign-processes</artifactId>
   <name>Countersign: programs of this machine as processes</name>
 
+  <dependencies>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+  </dependencies>
+
   <build>
     <plugins>
       <plugin>

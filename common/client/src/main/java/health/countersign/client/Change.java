@@ -25,7 +25,7 @@ public final class Change {
 
     /** Adds a FHIR resource in JSON. */
     public Change entry(Buffer resource) {
-        resources.add(resource);
+        resources.add(Buffer.buffer("{\"resource\":").appendBuffer(resource).appendString("}"));
         return this;
     }
 
@@ -48,25 +48,20 @@ public final class Change {
 
     /** The body of the request. */
     public Buffer json() {
-        Buffer body =
-                Buffer.buffer("{\"reason\":").appendString(Json.encode(reason)).appendString(",\"entries\":[");
-        for (int i = 0; i < resources.size(); i++) {
-            body.appendString(i == 0 ? "{\"resource\":" : ",{\"resource\":")
-                    .appendBuffer(resources.get(i))
-                    .appendString("}");
+        Buffer body = Buffer.buffer("{\"reason\":" + Json.encode(reason));
+        list(body, "entries", resources);
+        if (!citations.isEmpty()) {
+            list(body, "citations", citations);
+        }
+        more.forEach((field, value) -> body.appendString("," + Json.encode(field) + ":" + Json.encode(value)));
+        return body.appendString("}");
+    }
+
+    private static void list(Buffer body, String name, List<Buffer> items) {
+        body.appendString(",\"" + name + "\":[");
+        for (int i = 0; i < items.size(); i++) {
+            body.appendString(i == 0 ? "" : ",").appendBuffer(items.get(i));
         }
         body.appendString("]");
-        if (!citations.isEmpty()) {
-            body.appendString(",\"citations\":[");
-            for (int i = 0; i < citations.size(); i++) {
-                body.appendString(i == 0 ? "" : ",").appendBuffer(citations.get(i));
-            }
-            body.appendString("]");
-        }
-        more.forEach((field, value) -> body.appendString(",")
-                .appendString(Json.encode(field))
-                .appendString(":")
-                .appendString(Json.encode(value)));
-        return body.appendString("}");
     }
 }

@@ -19,7 +19,7 @@ public record ChangeEvent(
 
     /** Whether the change is final with this step. */
     public boolean isLast() {
-        return step.equals("committed") || step.equals("rejected") || step.equals("expired");
+        return Proposal.FINAL.contains(step);
     }
 
     static ChangeEvent of(JsonObject message) {

@@ -2,7 +2,6 @@ package health.countersign.client;
 
 /** A service did not do what it was asked for. */
 public final class ProblemException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     private final transient Problem problem;
 

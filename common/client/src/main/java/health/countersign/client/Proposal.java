@@ -23,7 +23,7 @@ public record Proposal(
         List<Refusal> refusals,
         JsonObject json) {
     private static final String COMMITTED = "committed";
-    private static final Set<String> FINAL = Set.of(COMMITTED, "rejected", "expired");
+    static final Set<String> FINAL = Set.of(COMMITTED, "rejected", "expired");
 
     static Proposal of(String card, JsonObject json) {
         return new Proposal(

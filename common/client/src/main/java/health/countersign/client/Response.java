@@ -9,11 +9,9 @@ import java.util.Optional;
 
 /** What a service answered, problems included. */
 public record Response(int status, MultiMap headers, Buffer body) {
-    private static final int OK = 200;
-    private static final int MULTIPLE = 300;
 
     public boolean isSuccess() {
-        return status >= OK && status < MULTIPLE;
+        return status / 100 == 2;
     }
 
     public Optional<String> header(String name) {

@@ -1,5 +1,7 @@
 package health.countersign.client;
 
+import static java.util.Objects.requireNonNullElseGet;
+
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -99,12 +101,8 @@ public final class RestClient implements AutoCloseable {
                     purpose.ifPresent(code -> request.putHeader("x-purpose-of-use", code));
                     return how.apply(request);
                 })
-                .map(RestClient::response);
-    }
-
-    private static Response response(HttpResponse<Buffer> response) {
-        Buffer body = response.body();
-        return new Response(response.statusCode(), response.headers(), body == null ? Buffer.buffer() : body);
+                .map(got -> new Response(
+                        got.statusCode(), got.headers(), requireNonNullElseGet(got.body(), Buffer::buffer)));
     }
 
     @Override

@@ -7,19 +7,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Sends a request again, after growing pauses, while that may help. Only for requests that do nothing twice. */
-public final class Retry {
+/**
+ * Sends a request again, after growing pauses, while that may help. Only for requests that do nothing twice.
+ *
+ * @param patience how long to try; the last answer counts then, whatever it is
+ */
+public record Retry(Vertx vertx, Duration patience) {
     private static final long FIRST_PAUSE_MILLISECONDS = 25;
     private static final long LONGEST_PAUSE_MILLISECONDS = 1_000;
-
-    private final Vertx vertx;
-    private final Duration patience;
-
-    /** @param patience how long to try; the last answer counts then, whatever it is */
-    public Retry(Vertx vertx, Duration patience) {
-        this.vertx = vertx;
-        this.patience = patience;
-    }
 
     /**
      * The first answer that stands. A request that fails without an answer is sent again.
@@ -32,11 +27,12 @@ public final class Retry {
 
     private <T> Future<T> send(
             Supplier<Future<T>> request, Function<T, Optional<Duration>> pause, long usual, long begun) {
-        return request.get().transform(answer -> {
+        Future<T> sent = request.get();
+        return sent.transform(answer -> {
             Optional<Duration> wanted = answer.failed() ? Optional.of(Duration.ZERO) : pause.apply(answer.result());
             Duration spent = Duration.ofNanos(System.nanoTime() - begun);
             if (wanted.isEmpty() || spent.plus(wanted.get()).compareTo(patience) > 0) {
-                return answer.failed() ? Future.failedFuture(answer.cause()) : Future.succeededFuture(answer.result());
+                return sent;
             }
             long longer = Math.min(LONGEST_PAUSE_MILLISECONDS, usual * 3 / 2);
             return vertx.timer(Math.max(usual, wanted.get().toMillis()))

@@ -1,5 +1,6 @@
 package health.countersign.domain;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
@@ -17,11 +18,8 @@ public record CardId(String value) implements Comparable<CardId> {
 
     /** The lane of this card: the first 8 bytes of SHA-256(id), unsigned, modulo the number of lanes. */
     public int lane(int lanes) {
-        byte[] digest = Sha256.of(value.getBytes(StandardCharsets.UTF_8));
-        long first = 0;
-        for (int i = 0; i < 8; i++) {
-            first = (first << 8) | (digest[i] & 0xff);
-        }
+        long first = ByteBuffer.wrap(Sha256.of(value.getBytes(StandardCharsets.UTF_8)))
+                .getLong();
         return (int) Long.remainderUnsigned(first, lanes);
     }
 

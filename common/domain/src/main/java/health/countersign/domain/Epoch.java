@@ -205,18 +205,17 @@ public final class Epoch {
 
     /** Whether anybody can approve a change. */
     public boolean canApprove(Header header) {
-        try {
-            resolve(header);
-            return true;
-        } catch (UnsatisfiablePolicyException nobodyCan) {
-            return false;
-        }
+        return isSatisfiable(() -> resolve(header));
     }
 
     /** Whether the parties of a card can approve what this author writes into a section. */
     public boolean canApprove(Section section, Parties parties, OrganizationId author) {
+        return isSatisfiable(() -> resolve(section, parties, author));
+    }
+
+    private static boolean isSatisfiable(Runnable resolution) {
         try {
-            resolve(section, parties, author);
+            resolution.run();
             return true;
         } catch (UnsatisfiablePolicyException nobodyCan) {
             return false;

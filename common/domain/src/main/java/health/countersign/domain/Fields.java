@@ -83,7 +83,12 @@ public final class Fields {
     }
 
     public <T> List<T> list(String name, Function<Object, T> item) {
-        return items(name, typed(name, List.class, "a list"), item);
+        List<?> values = typed(name, List.class, "a list");
+        List<T> items = new ArrayList<>(values.size());
+        for (int i = 0; i < values.size(); i++) {
+            items.add(nested(name + "/" + i, values.get(i), item));
+        }
+        return List.copyOf(items);
     }
 
     /** A list or null, which reads as empty. */
@@ -133,14 +138,6 @@ public final class Fields {
             throw malformed(name, "'" + name + "' must be " + what);
         }
         return type.cast(value);
-    }
-
-    private <T> List<T> items(String name, List<?> values, Function<Object, T> item) {
-        List<T> items = new ArrayList<>(values.size());
-        for (int i = 0; i < values.size(); i++) {
-            items.add(nested(name + "/" + i, values.get(i), item));
-        }
-        return List.copyOf(items);
     }
 
     private <T> T nested(String name, Object value, Function<Object, T> reader) {

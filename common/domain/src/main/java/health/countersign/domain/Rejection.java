@@ -10,7 +10,7 @@ public sealed interface Rejection {
             "refused", "The quorum can no longer be reached: too many organizations refused.",
             "stale", "Another change of the same version was committed first.",
             "requirement-rejected", "A change that this one requires was rejected or expired.",
-            "unsealable", "Enough organizations objected to sealing it.",
+            "unsealable", "Enough organizations objected to its batch.",
             "consortium-changed", "The change was made under another version of the consortium document.");
 
     /** Stable code, also shown to people. */

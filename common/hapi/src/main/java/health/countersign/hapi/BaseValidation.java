@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import health.countersign.fhir.StructureCheck;
 import health.countersign.fhir.ValidationIssue;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -48,10 +49,8 @@ public final class BaseValidation {
     public static Future<BaseValidation> start(Vertx vertx, int threads, int queue) {
         BaseValidation validation = new BaseValidation(vertx, new Threads(threads, queue));
         JsonNode any = JsonNodeFactory.instance.objectNode().put("resourceType", "Basic");
-        return validation
-                .onThread(() -> HapiValidator.r4().check(any))
-                .map(validation)
-                .onFailure(e -> validation.close());
+        Future<?> loaded = validation.onThread(() -> HapiValidator.r4().check(any));
+        return loaded.map(validation).onFailure(e -> validation.close());
     }
 
     /**
@@ -100,14 +99,8 @@ public final class BaseValidation {
                     0,
                     TimeUnit.SECONDS,
                     new ArrayBlockingQueue<>(queue),
-                    Threads::thread,
+                    new DefaultThreadFactory("fhir-validation", true),
                     Threads::refuse);
-        }
-
-        private static Thread thread(Runnable work) {
-            Thread thread = new Thread(work, "fhir-validation");
-            thread.setDaemon(true);
-            return thread;
         }
 
         private static void refuse(Runnable work, ThreadPoolExecutor threads) {

@@ -9,6 +9,7 @@ import health.countersign.fhir.ValidationIssue;
 import health.countersign.fhir.ValidationIssue.Severity;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.hl7.fhir.common.hapi.validation.support.CommonCodeSystemsTerminologyService;
@@ -57,14 +58,11 @@ final class HapiValidator {
     /** HAPI gives each pattern half a second by the clock, so a pause of this process would make a value invalid. */
     static List<SingleValidationMessage> withoutPause(Supplier<List<SingleValidationMessage>> validation) {
         List<SingleValidationMessage> said = validation.get();
-        for (int attempt = 1; attempt < ATTEMPTS && said.stream().anyMatch(HapiValidator::isTimeout); attempt++) {
+        Predicate<SingleValidationMessage> timeout = each -> each.getMessage().contains("Regex evaluation timed out");
+        for (int attempt = 1; attempt < ATTEMPTS && said.stream().anyMatch(timeout); attempt++) {
             said = validation.get();
         }
         return said;
-    }
-
-    private static boolean isTimeout(SingleValidationMessage message) {
-        return message.getMessage().contains("Regex evaluation timed out");
     }
 
     private static ValidationIssue issue(SingleValidationMessage message) {

@@ -11,8 +11,6 @@ import java.util.regex.Pattern;
 /** Reads a resource in XML as JSON. Values stay as they are written, and what JSON could not hold is an error. */
 public final class XmlResource {
     private static final Pattern PLACE = Pattern.compile("\\[(\\d{1,9}),(\\d{1,9})]");
-    /** How HAPI begins to say that it cannot read the XML at all. */
-    private static final String SYNTAX = "HAPI-1852";
 
     private XmlResource() {}
 
@@ -40,26 +38,25 @@ public final class XmlResource {
     /** The same resource, in JSON and UTF-8. */
     public static byte[] json(String xml) throws MalformedXmlException {
         FhirContext context = FhirContext.forR4Cached();
-        IParser reader = context.newXmlParser();
-        reader.setParserErrorHandler(new NothingLost());
-        reader.setOverrideResourceIdWithBundleEntryFullUrl(false);
-        IParser writer = context.newJsonParser();
-        writer.setParserErrorHandler(new NothingLost());
-        writer.setStripVersionsFromReferences(false);
-        writer.setOverrideResourceIdWithBundleEntryFullUrl(false);
+        IParser writer = exact(context.newJsonParser()).setStripVersionsFromReferences(false);
         try {
-            return writer.encodeResourceToString(reader.parseResource(xml)).getBytes(StandardCharsets.UTF_8);
+            return writer.encodeResourceToString(exact(context.newXmlParser()).parseResource(xml))
+                    .getBytes(StandardCharsets.UTF_8);
         } catch (DataFormatException malformed) {
             throw malformed(malformed);
         }
     }
 
+    private static IParser exact(IParser parser) {
+        return parser.setParserErrorHandler(new NothingLost()).setOverrideResourceIdWithBundleEntryFullUrl(false);
+    }
+
     /** Tells the place, but not the text, which may be about a patient. */
     private static MalformedXmlException malformed(DataFormatException malformed) {
-        String why = malformed.getMessage().startsWith(SYNTAX) ? "not valid XML" : "not a FHIR R4 resource in XML";
-        if (malformed.getCause() instanceof UnknownElementException unknown) {
-            why = unknown.getMessage();
-        }
+        boolean syntax = malformed.getMessage().startsWith("HAPI-1852");
+        String usual = syntax ? "not valid XML" : "not a FHIR R4 resource in XML";
+        String why = malformed.getCause() instanceof UnknownElementException unknown ? unknown.getMessage() : usual;
+
         Matcher place = PLACE.matcher(malformed.getMessage());
         return place.find()
                 ? new MalformedXmlException(why, Integer.parseInt(place.group(1)), Integer.parseInt(place.group(2)))

@@ -1,5 +1,6 @@
 package health.countersign.ledger;
 
+import health.countersign.domain.Digest;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
@@ -122,9 +123,6 @@ public final class BigchainDbLedger implements Ledger {
     }
 
     private static String requireId(String id) {
-        if (!id.matches("[0-9a-f]{64}")) {
-            throw new IllegalArgumentException("an id is 64 lower-case hexadecimal digits");
-        }
-        return id;
+        return new Digest(id).hex();
     }
 }

@@ -1,13 +1,14 @@
 package health.countersign.ledger;
 
 import health.countersign.domain.CanonicalJson;
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The canonical bytes of a transaction, cut where id and fulfillments go: metadata is the bulk of a transaction, and is
@@ -90,11 +91,10 @@ final class CanonicalParts {
     }
 
     private static byte[] join(byte[]... pieces) {
-        ByteArrayOutputStream joined = new ByteArrayOutputStream();
-        for (byte[] piece : pieces) {
-            joined.writeBytes(piece);
-        }
-        return joined.toByteArray();
+        ByteBuffer joined = ByteBuffer.allocate(
+                Stream.of(pieces).mapToInt(piece -> piece.length).sum());
+        Stream.of(pieces).forEach(joined::put);
+        return joined.array();
     }
 
     private static byte[] ascii(String text) {

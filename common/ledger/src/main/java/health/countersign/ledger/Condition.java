@@ -1,7 +1,6 @@
 package health.countersign.ledger;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -29,10 +28,7 @@ public sealed interface Condition {
 
         @Override
         public Map<String, Object> details() {
-            Map<String, Object> details = new LinkedHashMap<>();
-            details.put("public_key", publicKey);
-            details.put("type", ED25519);
-            return details;
+            return Map.of("public_key", publicKey, "type", ED25519);
         }
     }
 
@@ -47,11 +43,8 @@ public sealed interface Condition {
 
         @Override
         public Map<String, Object> details() {
-            Map<String, Object> details = new LinkedHashMap<>();
-            details.put("subconditions", of.stream().map(Condition::details).toList());
-            details.put("threshold", (long) threshold);
-            details.put("type", THRESHOLD);
-            return details;
+            List<?> subconditions = of.stream().map(Condition::details).toList();
+            return Map.of("subconditions", subconditions, "threshold", (long) threshold, "type", THRESHOLD);
         }
     }
 

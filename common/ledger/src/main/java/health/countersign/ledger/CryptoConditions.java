@@ -2,26 +2,20 @@ package health.countersign.ledger;
 
 import com.bigchaindb.cryptoconditions.CompoundCondition;
 import com.bigchaindb.cryptoconditions.ConditionType;
-import com.bigchaindb.cryptoconditions.der.CryptoConditionReader;
-import com.bigchaindb.cryptoconditions.der.DEREncodingException;
 import com.bigchaindb.cryptoconditions.types.Ed25519Sha256Condition;
 import com.bigchaindb.cryptoconditions.types.Ed25519Sha256Fulfillment;
 import com.bigchaindb.cryptoconditions.types.ThresholdSha256Condition;
 import com.bigchaindb.cryptoconditions.types.ThresholdSha256Fulfillment;
-import health.countersign.domain.Signature;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.stream.Stream;
 import net.i2p.crypto.eddsa.EdDSAPublicKey;
-import net.i2p.crypto.eddsa.spec.EdDSANamedCurveSpec;
 import net.i2p.crypto.eddsa.spec.EdDSANamedCurveTable;
 import net.i2p.crypto.eddsa.spec.EdDSAPublicKeySpec;
 
 /**
- * The driver's crypto-condition types, strictly wrapped: they encode and decode, and this class sees to one canonical
+ * The driver's crypto-condition types, strictly wrapped: they encode and hash, and this class sees to one canonical
  * form, to limits, and to one thread at a time (the library shares a digest between all its objects).
  */
 final class CryptoConditions {
@@ -29,17 +23,10 @@ final class CryptoConditions {
     private static final int LONGEST_TEXT = (Fulfillment.MAX_BYTES + 2) / 3 * 4;
     private static final Bounded<Condition, Fingerprint> FINGERPRINTS = new Bounded<>(1_024);
     private static final Bounded<String, EdDSAPublicKey> KEYS = new Bounded<>(1_024);
-    /** The library works out each key's point anew, which takes longer than to verify its signature. */
+
     private static final Bounded<String, Fulfillment> FULFILLMENTS = new Bounded<>(64);
 
     private static final Bounded<Fulfillment, Fingerprint> OPENED = new Bounded<>(64);
-
-    static {
-        // The library decodes with the curve's name of eddsa 0.1, which newer versions of eddsa no longer know.
-        EdDSANamedCurveSpec curve = EdDSANamedCurveTable.getByName(EdDSANamedCurveTable.ED_25519);
-        EdDSANamedCurveTable.defineCurve(new EdDSANamedCurveSpec(
-                "ed25519-sha-512", curve.getCurve(), curve.getHashAlgorithm(), curve.getScalarOps(), curve.getB()));
-    }
 
     private CryptoConditions() {}
 
@@ -69,19 +56,15 @@ final class CryptoConditions {
 
     private static Fulfillment parse(String text) {
         byte[] der = decode(text);
-        DerShape.check(der);
-        Fulfillment fulfillment;
         try {
-            synchronized (LIBRARY) {
-                fulfillment = ours(CryptoConditionReader.readFulfillment(der));
+            Fulfillment fulfillment = DerReader.read(der);
+            if (!Arrays.equals(encode(fulfillment), der)) {
+                throw new MalformedFulfillmentException("the fulfillment's DER is not canonical");
             }
-        } catch (DEREncodingException | IllegalArgumentException notTaken) {
+            return fulfillment;
+        } catch (IllegalArgumentException notTaken) {
             throw new MalformedFulfillmentException("the fulfillment's DER does not decode");
         }
-        if (!Arrays.equals(encode(fulfillment), der)) {
-            throw new MalformedFulfillmentException("the fulfillment's DER is not canonical");
-        }
-        return fulfillment;
     }
 
     private static byte[] encode(Fulfillment fulfillment) {
@@ -109,8 +92,6 @@ final class CryptoConditions {
         }
         return der;
     }
-
-    // ---- ours to theirs, in canonical order -------------------------------------------------------------------------
 
     private static com.bigchaindb.cryptoconditions.Condition theirs(Condition condition) {
         if (condition instanceof Condition.Key key) {
@@ -153,25 +134,6 @@ final class CryptoConditions {
                 base58,
                 missing -> new EdDSAPublicKey(new EdDSAPublicKeySpec(
                         Base58.decodeKey(missing), EdDSANamedCurveTable.getByName(EdDSANamedCurveTable.ED_25519))));
-    }
-
-    // ---- theirs to ours ---------------------------------------------------------------------------------------------
-
-    private static Fulfillment ours(com.bigchaindb.cryptoconditions.Fulfillment fulfillment) {
-        if (fulfillment instanceof Ed25519Sha256Fulfillment signed) {
-            return new Fulfillment.Signed(
-                    Base58.encode(signed.getPublicKey().getAbyte()), Signature.of(signed.getSignature()));
-        }
-        if (fulfillment instanceof ThresholdSha256Fulfillment threshold) {
-            List<Fulfillment> fulfilled = Stream.of(threshold.getSubfulfillments())
-                    .map(CryptoConditions::ours)
-                    .toList();
-            List<Fingerprint> others = Stream.of(threshold.getSubconditions())
-                    .map(CryptoConditions::fingerprint)
-                    .toList();
-            return new Fulfillment.Threshold(fulfilled, others);
-        }
-        throw new IllegalArgumentException("a fulfillment of another type");
     }
 
     private static Fingerprint fingerprint(com.bigchaindb.cryptoconditions.Condition condition) {

@@ -1,5 +1,6 @@
 package health.countersign.ledger;
 
+import health.countersign.domain.Bytes;
 import health.countersign.domain.PublicKey;
 import health.countersign.domain.Signature;
 import health.countersign.domain.SignatureVerifier;
@@ -7,7 +8,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.Provider;
-import java.security.SecureRandom;
 import java.security.Security;
 import java.security.SignatureException;
 import java.security.spec.PKCS8EncodedKeySpec;
@@ -80,9 +80,7 @@ public final class Ed25519 implements SignatureVerifier {
 
     /** A new random seed. */
     public static byte[] newSeed() {
-        byte[] seed = new byte[SEED];
-        new SecureRandom().nextBytes(seed);
-        return seed;
+        return Bytes.random(SEED).array();
     }
 
     private Optional<SignaturePool> verifier(PublicKey key) {

@@ -1,6 +1,5 @@
 package health.countersign.ledger;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -28,13 +27,7 @@ public record Output(long amount, List<String> publicKeys, Condition condition, 
     }
 
     Map<String, Object> tree() {
-        Map<String, Object> lock = new LinkedHashMap<>();
-        lock.put("details", condition.details());
-        lock.put("uri", uri);
-        Map<String, Object> tree = new LinkedHashMap<>();
-        tree.put("amount", Long.toString(amount));
-        tree.put("condition", lock);
-        tree.put("public_keys", publicKeys);
-        return tree;
+        Map<String, Object> lock = Map.of("details", condition.details(), "uri", uri);
+        return Map.of("amount", Long.toString(amount), "condition", lock, "public_keys", publicKeys);
     }
 }

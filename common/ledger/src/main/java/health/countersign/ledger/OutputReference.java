@@ -1,6 +1,5 @@
 package health.countersign.ledger;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** One output of a committed transaction, as the transaction that spends it names it. */
@@ -12,9 +11,6 @@ public record OutputReference(String transactionId, long outputIndex) {
     }
 
     Map<String, Object> tree() {
-        Map<String, Object> tree = new LinkedHashMap<>();
-        tree.put("output_index", outputIndex);
-        tree.put("transaction_id", transactionId);
-        return tree;
+        return Map.of("output_index", outputIndex, "transaction_id", transactionId);
     }
 }

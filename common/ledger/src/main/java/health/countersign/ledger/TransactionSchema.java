@@ -54,9 +54,8 @@ final class TransactionSchema {
     }
 
     private static void input(Object input, String at) {
-        Set<String> all = Set.of("owners_before", "fulfillment", "fulfills");
         Map<?, ?> map = object(input, at);
-        fields(map, at, all);
+        fields(map, at, Set.of("owners_before", "fulfillment", "fulfills"));
         publicKeys(map.get("owners_before"), at + "/owners_before");
         if (map.get("fulfillment") instanceof String text) {
             string(text, at + "/fulfillment", FULFILLMENT);
@@ -64,9 +63,8 @@ final class TransactionSchema {
             details(map.get("fulfillment"), at + "/fulfillment");
         }
         if (map.get("fulfills") != null) {
-            Set<String> link = Set.of("output_index", "transaction_id");
             Map<?, ?> fulfills = object(map.get("fulfills"), at + "/fulfills");
-            fields(fulfills, at + "/fulfills", link);
+            fields(fulfills, at + "/fulfills", Set.of("output_index", "transaction_id"));
             boolean index = fulfills.get("output_index") instanceof Long i && i >= 0;
             require(index, at + "/fulfills/output_index", "is not an index");
             string(fulfills.get("transaction_id"), at + "/fulfills/transaction_id", HEX_DIGEST);
@@ -74,14 +72,12 @@ final class TransactionSchema {
     }
 
     private static void output(Object output, String at) {
-        Set<String> all = Set.of("amount", "condition", "public_keys");
         Map<?, ?> map = object(output, at);
-        fields(map, at, all);
+        fields(map, at, Set.of("amount", "condition", "public_keys"));
         string(map.get("amount"), at + "/amount", AMOUNT);
         publicKeys(map.get("public_keys"), at + "/public_keys");
-        Set<String> lock = Set.of("details", "uri");
         Map<?, ?> condition = object(map.get("condition"), at + "/condition");
-        fields(condition, at + "/condition", lock);
+        fields(condition, at + "/condition", Set.of("details", "uri"));
         string(condition.get("uri"), at + "/condition/uri", URI);
         details(condition.get("details"), at + "/condition/details");
     }
@@ -89,12 +85,10 @@ final class TransactionSchema {
     private static void details(Object details, String at) {
         Map<?, ?> map = object(details, at);
         if (Condition.ED25519.equals(map.get("type"))) {
-            Set<String> all = Set.of("type", "public_key");
-            fields(map, at, all);
+            fields(map, at, Set.of("type", "public_key"));
             string(map.get("public_key"), at + "/public_key", BASE58);
         } else {
-            Set<String> all = Set.of("type", "threshold", "subconditions");
-            fields(map, at, all);
+            fields(map, at, Set.of("type", "threshold", "subconditions"));
             require(Condition.THRESHOLD.equals(map.get("type")), at + "/type", "is not known");
             boolean threshold = map.get("threshold") instanceof Long t && t >= 1 && t <= 100;
             require(threshold, at + "/threshold", "is not 1 to 100");
@@ -123,17 +117,25 @@ final class TransactionSchema {
     }
 
     private static void string(Object value, String at, Pattern pattern) {
-        require(value instanceof String text && pattern.matcher(text).find(), at, "does not match " + pattern);
+        if (!(value instanceof String text && pattern.matcher(text).find())) {
+            throw invalid(at, "does not match " + pattern);
+        }
     }
 
     private static void fields(Map<?, ?> map, String at, Set<String> exactly) {
-        require(map.keySet().containsAll(exactly), at, "lacks a field of " + exactly);
-        require(exactly.containsAll(map.keySet()), at, "has a field beside " + exactly);
+        if (!exactly.equals(map.keySet())) {
+            throw invalid(
+                    at, (map.keySet().containsAll(exactly) ? "has a field beside " : "lacks a field of ") + exactly);
+        }
     }
 
     private static void require(boolean holds, String at, String otherwise) {
         if (!holds) {
-            throw new InvalidTransactionException(BigchainDbError.SCHEMA, at + " " + otherwise);
+            throw invalid(at, otherwise);
         }
+    }
+
+    private static InvalidTransactionException invalid(String at, String why) {
+        return new InvalidTransactionException(BigchainDbError.SCHEMA, at + " " + why);
     }
 }

@@ -12,14 +12,7 @@ import java.util.Set;
  * BigchainDB 2.2.2's judgement of a transaction against what is committed and what stands before it in its block. What
  * {@link Transaction#of} checks is taken for granted.
  */
-public final class TransactionValidation {
-    private final CommittedTransactions committed;
-    private final SignatureVerifier signatures;
-
-    public TransactionValidation(CommittedTransactions committed, SignatureVerifier signatures) {
-        this.committed = committed;
-        this.signatures = signatures;
-    }
+public record TransactionValidation(CommittedTransactions committed, SignatureVerifier signatures) {
 
     /**
      * Passes a transaction that may follow, in this block, after these.

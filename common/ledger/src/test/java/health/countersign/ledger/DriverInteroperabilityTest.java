@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import net.i2p.crypto.eddsa.EdDSAPrivateKey;
 import net.i2p.crypto.eddsa.EdDSAPublicKey;
+import net.i2p.crypto.eddsa.spec.EdDSANamedCurveSpec;
 import net.i2p.crypto.eddsa.spec.EdDSANamedCurveTable;
 import net.i2p.crypto.eddsa.spec.EdDSAParameterSpec;
 import net.i2p.crypto.eddsa.spec.EdDSAPrivateKeySpec;
@@ -27,6 +28,12 @@ import org.junit.jupiter.api.Test;
 class DriverInteroperabilityTest {
     private static final Ed25519 ED25519 = Ed25519.preferred();
     private static final EdDSAParameterSpec CURVE = EdDSANamedCurveTable.getByName(EdDSANamedCurveTable.ED_25519);
+
+    static {
+        // The driver decodes with the curve's name of eddsa 0.1, which newer versions of eddsa no longer know.
+        EdDSANamedCurveTable.defineCurve(new EdDSANamedCurveSpec(
+                "ed25519-sha-512", CURVE.getCurve(), CURVE.getHashAlgorithm(), CURVE.getScalarOps(), CURVE.getB()));
+    }
 
     private final byte[] seed = Ed25519.newSeed();
     private final EdDSAPrivateKey privateKey = new EdDSAPrivateKey(new EdDSAPrivateKeySpec(seed, CURVE));

@@ -9,12 +9,12 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 
 /**
  * The programs of a node, built once per machine from published packages.
@@ -72,7 +72,7 @@ public record NodePrograms(Path python, Path tendermint) {
 
     private static void build(Toolchain toolchain, Path home, NodePrograms programs, Consumer<String> progress)
             throws IOException {
-        deleteAll(home); // what an interrupted build left
+        FileUtils.deleteDirectory(home.toFile()); // what an interrupted build left
         Files.createDirectories(home);
         PinnedFiles.writeBuild(home);
         progress.accept("BigchainDB 2.2.2: installing it and its libraries from PyPI, once");
@@ -103,16 +103,5 @@ public record NodePrograms(Path python, Path tendermint) {
                 .flatMap(List::stream)
                 .toArray(String[]::new);
         Command.run(home, command);
-    }
-
-    private static void deleteAll(Path directory) throws IOException {
-        if (Files.notExists(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

@@ -1,15 +1,14 @@
 package health.countersign.bigchaindb;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import org.apache.commons.io.FileUtils;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /** The files under {@code node/}, as they are in our jar. */
 final class PinnedFiles {
@@ -45,22 +44,13 @@ final class PinnedFiles {
     }
 
     private static void write(List<String> names, Path directory) {
-        try {
-            for (String name : names) {
-                Path file = directory.resolve(name);
-                Files.createDirectories(file.getParent());
-                Files.write(file, bytes(name));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write to " + directory, e);
+        for (String name : names) {
+            Uncheck.run(
+                    () -> FileUtils.writeByteArrayToFile(directory.resolve(name).toFile(), bytes(name)));
         }
     }
 
     private static byte[] bytes(String name) {
-        try (InputStream in = PinnedFiles.class.getResourceAsStream("node/" + name)) {
-            return in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Uncheck.get(() -> IOUtils.toByteArray(PinnedFiles.class.getResource("node/" + name)));
     }
 }

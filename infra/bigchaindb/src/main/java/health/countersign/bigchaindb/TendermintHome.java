@@ -1,26 +1,17 @@
 package health.countersign.bigchaindb;
 
 import health.countersign.processes.Command;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.function.Uncheck;
 
 /** Tendermint's directory of one node: keys, genesis, settings and its own copy of the chain. */
-final class TendermintHome {
-    private static final String NAME = "tendermint";
-
-    private final Path directory;
-
-    private TendermintHome(Path directory) {
-        this.directory = directory;
-    }
-
+record TendermintHome(Path directory) {
     static TendermintHome of(Path node) {
-        return new TendermintHome(node.resolve(NAME));
+        return new TendermintHome(node.resolve("tendermint"));
     }
 
     /** Makes keys and one genesis for as many validators as there are directories of nodes. */
@@ -35,29 +26,18 @@ final class TendermintHome {
                 "--populate-persistent-peers=false",
                 "--o",
                 made.toString());
-        try {
+        Uncheck.run(() -> {
             for (int i = 0; i < nodes.size(); i++) {
                 Files.createDirectories(nodes.get(i));
                 Files.move(made.resolve("node" + i), of(nodes.get(i)).directory);
             }
             Files.delete(made);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write to " + network, e);
-        }
-    }
-
-    Path directory() {
-        return directory;
+        });
     }
 
     /** The file that names the chain and its validators. */
     byte[] genesis() {
-        Path file = directory.resolve("config/genesis.json");
-        try {
-            return Files.readAllBytes(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
-        }
+        return Uncheck.apply(Files::readAllBytes, directory.resolve("config/genesis.json"));
     }
 
     /** The name by which its peers know the node. */
@@ -97,23 +77,19 @@ final class TendermintHome {
         List<String> edited = new ArrayList<>();
         String section = "";
         int set = 0;
-        try {
-            for (String line : Files.readAllLines(file)) {
-                if (line.startsWith("[")) {
-                    section = line.substring(1, line.indexOf(']')) + ".";
-                }
-                String key = line.split(" = ", 2)[0];
-                String value = settings.get(section + key);
-                set += value == null ? 0 : 1;
-                edited.add(value == null ? line : key + " = " + value);
+        for (String line : Uncheck.get(() -> Files.readAllLines(file))) {
+            if (line.startsWith("[")) {
+                section = line.substring(1, line.indexOf(']')) + ".";
             }
-            if (set != settings.size()) {
-                throw new IllegalStateException("%s lacks one of %s".formatted(file, settings.keySet()));
-            }
-            Files.write(file, edited);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot edit " + file, e);
+            String key = line.split(" = ", 2)[0];
+            String value = settings.get(section + key);
+            set += value == null ? 0 : 1;
+            edited.add(value == null ? line : key + " = " + value);
         }
+        if (set != settings.size()) {
+            throw new IllegalStateException("%s lacks one of %s".formatted(file, settings.keySet()));
+        }
+        Uncheck.run(() -> Files.write(file, edited));
     }
 
     private static String tcp(int port) {

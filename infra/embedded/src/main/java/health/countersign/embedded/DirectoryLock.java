@@ -1,13 +1,14 @@
 package health.countersign.embedded;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /** Keeps a second node, in this process or another, off a data directory; the operating system frees it. */
 public final class DirectoryLock implements AutoCloseable {
@@ -33,9 +34,9 @@ public final class DirectoryLock implements AutoCloseable {
             }
             channel.close();
         } catch (OverlappingFileLockException e) {
-            closeAfter(channel, e);
+            IOUtils.closeQuietly(channel, e::addSuppressed);
         } catch (IOException e) {
-            closeAfter(channel, e);
+            IOUtils.closeQuietly(channel, e::addSuppressed);
             throw new EmbeddedStartException("cannot lock " + directory + ": " + e.getMessage(), e);
         }
         throw new EmbeddedStartException(
@@ -51,20 +52,8 @@ public final class DirectoryLock implements AutoCloseable {
         }
     }
 
-    private static void closeAfter(FileChannel channel, Exception reason) {
-        try {
-            channel.close();
-        } catch (IOException e) {
-            reason.addSuppressed(e);
-        }
-    }
-
     @Override
     public void close() {
-        try {
-            channel.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot unlock", e);
-        }
+        Uncheck.run(channel::close);
     }
 }

@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.UnknownHostException;
-import java.util.Arrays;
 
 /** Chooses a port on the loopback address before the server that needs to know it is configured. */
 public final class Ports {
@@ -32,21 +30,13 @@ public final class Ports {
         return remembered != 0 && isFree(remembered) ? remembered : anyFree();
     }
 
-    /** A free port that is none of {@code others}: the remembered one if possible. */
-    public static int chooseBeside(int remembered, int... others) {
+    /** A free port that is not the other one: the remembered one if possible. */
+    public static int chooseBeside(int remembered, int other) {
         int port = choose(0, remembered);
-        while (contains(others, port)) {
+        while (port == other) {
             port = anyFree();
         }
         return port;
-    }
-
-    private static InetAddress address() throws UnknownHostException {
-        return InetAddress.getByAddress(LOOPBACK, new byte[] {127, 0, 0, 1});
-    }
-
-    private static boolean contains(int[] ports, int port) {
-        return Arrays.stream(ports).anyMatch(other -> other == port);
     }
 
     private static int anyFree() {
@@ -57,7 +47,7 @@ public final class Ports {
         try (ServerSocket socket = new ServerSocket()) {
             // A port in TIME_WAIT after a kill is free for a server.
             socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(address(), port), 1);
+            socket.bind(new InetSocketAddress(InetAddress.getAllByName(LOOPBACK)[0], port), 1);
             return true;
         } catch (IOException e) {
             return false;

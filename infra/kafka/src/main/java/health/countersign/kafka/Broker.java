@@ -4,10 +4,8 @@ import health.countersign.processes.JavaProgram;
 import health.countersign.processes.OwnProcess;
 import health.countersign.processes.ProcessFailedException;
 import health.countersign.processes.ProcessSpec;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,22 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.apache.commons.io.function.Uncheck;
 import org.apache.kafka.metadata.storage.Formatter;
 import org.apache.kafka.server.common.MetadataVersion;
 
 /** One node of a cluster, broker and controller in one, as a process. */
-final class Broker {
-    private final ClusterFacts cluster;
-    private final ClusterFacts.Node node;
-    private final Path directory;
-    private final CertificateAuthority authority;
-
-    Broker(ClusterFacts cluster, ClusterFacts.Node node, Path directory, CertificateAuthority authority) {
-        this.cluster = cluster;
-        this.node = node;
-        this.directory = directory;
-        this.authority = authority;
-    }
+record Broker(ClusterFacts cluster, ClusterFacts.Node node, Path directory, CertificateAuthority authority) {
 
     int id() {
         return node.id();
@@ -58,12 +46,8 @@ final class Broker {
         if (!isRunning()) {
             Path data = data();
             Path properties = directory.resolve("server.properties");
-            try {
-                PrivateFile.makeDirectory(directory);
-                PrivateFile.write(properties, text(NodeProperties.of(cluster, node, data, authority)));
-            } catch (IOException e) {
-                throw new UncheckedIOException("cannot write " + properties, e);
-            }
+            Uncheck.run(() -> PrivateFile.makeDirectory(directory));
+            Uncheck.run(() -> PrivateFile.write(properties, text(NodeProperties.of(cluster, node, data, authority))));
             format(data);
             List<String> options = List.of(
                     "-Xms128m",

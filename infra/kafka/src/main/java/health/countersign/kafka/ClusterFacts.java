@@ -1,10 +1,8 @@
 package health.countersign.kafka;
 
 import health.countersign.processes.FreePorts;
-import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.commons.io.function.Uncheck;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -45,18 +43,14 @@ record ClusterFacts(String id, int heap, List<Node> nodes) {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        try {
-            Properties facts = new Properties();
-            facts.load(new StringReader(Files.readString(file)));
-            int brokers = Integer.parseInt(facts.getProperty("brokers"));
-            List<Node> nodes = IntStream.rangeClosed(1, brokers)
-                    .mapToObj(id -> Node.of(id, ports(facts.getProperty("broker." + id))))
-                    .toList();
-            return Optional.of(
-                    new ClusterFacts(facts.getProperty("id"), Integer.parseInt(facts.getProperty("heap")), nodes));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
-        }
+        Properties facts = new Properties();
+        Uncheck.run(() -> facts.load(new StringReader(Files.readString(file))));
+        int brokers = Integer.parseInt(facts.getProperty("brokers"));
+        List<Node> nodes = IntStream.rangeClosed(1, brokers)
+                .mapToObj(id -> Node.of(id, ports(facts.getProperty("broker." + id))))
+                .toList();
+        return Optional.of(
+                new ClusterFacts(facts.getProperty("id"), Integer.parseInt(facts.getProperty("heap")), nodes));
     }
 
     /** For a cluster that is new. */
@@ -77,19 +71,15 @@ record ClusterFacts(String id, int heap, List<Node> nodes) {
         facts.setProperty("id", id);
         facts.setProperty("heap", String.valueOf(heap));
         facts.setProperty("brokers", String.valueOf(nodes.size()));
-        nodes.forEach(node -> facts.setProperty(
-                "broker." + node.id(),
-                List.of(node.clients(), node.brokers(), node.controller()).stream()
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(" "))));
+        for (Node node : nodes) {
+            facts.setProperty("broker." + node.id(), node.clients() + " " + node.brokers() + " " + node.controller());
+        }
         StringWriter text = new StringWriter();
-        try {
+        Uncheck.run(() -> {
             facts.store(text, null);
             PrivateFile.makeDirectory(directory);
             PrivateFile.write(directory.resolve(FILE), text.toString());
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write to " + directory, e);
-        }
+        });
     }
 
     private static List<Integer> ports(String text) {

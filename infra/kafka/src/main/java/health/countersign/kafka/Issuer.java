@@ -1,8 +1,6 @@
 package health.countersign.kafka;
 
 import health.countersign.platform.access.Principal;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -15,6 +13,7 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
 import java.util.Date;
 import javax.security.auth.x500.X500Principal;
+import org.apache.commons.io.function.Uncheck;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
@@ -80,11 +79,7 @@ record Issuer(PrivateKey key, X509Certificate certificate) {
     }
 
     private static void add(JcaX509v3CertificateBuilder builder, ASN1ObjectIdentifier extension, ASN1Encodable value) {
-        try {
-            builder.addExtension(extension, !extension.equals(Extension.subjectAlternativeName), value);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Uncheck.run(() -> builder.addExtension(extension, !extension.equals(Extension.subjectAlternativeName), value));
     }
 
     private static X509Certificate sign(JcaX509v3CertificateBuilder builder, PrivateKey key)

@@ -13,14 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Who the server runs as: whoever runs us, but never root, whom PostgreSQL refuses. */
-final class Account {
+record Account(Optional<UserPrincipal> other) {
     private static final String POSTGRES = "postgres";
-
-    private final Optional<UserPrincipal> other;
-
-    private Account(Optional<UserPrincipal> other) {
-        this.other = other;
-    }
 
     /**
      * The account for a server that we start.

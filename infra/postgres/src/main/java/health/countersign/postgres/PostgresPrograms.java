@@ -2,14 +2,13 @@ package health.countersign.postgres;
 
 import health.countersign.processes.MissingProgramException;
 import health.countersign.processes.Programs;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * PostgreSQL's programs of one version.
@@ -40,7 +39,7 @@ record PostgresPrograms(Path directory) {
     /** A link on the path may point at one program of a whole installation. */
     private static Optional<PostgresPrograms> onPath() {
         return Programs.onPath("postgres")
-                .map(PostgresPrograms::real)
+                .map(program -> Uncheck.get(program::toRealPath))
                 .map(program -> new PostgresPrograms(program.getParent()))
                 .filter(PostgresPrograms::complete);
     }
@@ -49,27 +48,17 @@ record PostgresPrograms(Path directory) {
         if (!Files.isDirectory(DEBIAN)) {
             return Optional.empty();
         }
-        try (Stream<Path> versions = Files.list(DEBIAN)) {
+        try (Stream<Path> versions = Uncheck.apply(Files::list, DEBIAN)) {
             return versions.filter(version -> version.getFileName().toString().matches("\\d{1,4}"))
                     .sorted(Comparator.comparingInt(PostgresPrograms::number).reversed())
                     .map(version -> new PostgresPrograms(version.resolve("bin")))
                     .filter(PostgresPrograms::complete)
                     .findFirst();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot look into " + DEBIAN, e);
         }
     }
 
     private static int number(Path version) {
         return Integer.parseInt(version.getFileName().toString());
-    }
-
-    private static Path real(Path program) {
-        try {
-            return program.toRealPath();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot follow " + program, e);
-        }
     }
 
     private boolean complete() {

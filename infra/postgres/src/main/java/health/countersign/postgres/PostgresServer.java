@@ -6,7 +6,6 @@ import health.countersign.processes.OwnProcess;
 import health.countersign.processes.ProcessFailedException;
 import health.countersign.processes.ProcessSpec;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * A PostgreSQL server that we started: it listens on the loopback address only, wants passwords (SCRAM), outlives us
@@ -80,14 +80,10 @@ public final class PostgresServer {
     public static Optional<PostgresServer> find(Path directory) {
         Path absolute = directory.toAbsolutePath().normalize();
         return OwnProcess.find(absolute, NAME).map(process -> {
-            try {
-                int port = rememberedPort(absolute).orElseThrow();
-                PostgresServer server = new PostgresServer(absolute, PostgresPrograms.require(), port);
-                server.process = process;
-                return server;
-            } catch (IOException e) {
-                throw new UncheckedIOException("cannot read what was started in " + absolute, e);
-            }
+            int port = rememberedPort(absolute).orElseThrow();
+            PostgresServer server = Uncheck.get(() -> new PostgresServer(absolute, PostgresPrograms.require(), port));
+            server.process = process;
+            return server;
         });
     }
 
@@ -230,11 +226,7 @@ public final class PostgresServer {
         if (isAlive()) {
             kill();
         }
-        try {
-            new DataDirectory(directory).delete();
-        } catch (IOException e) {
-            throw new UncheckedIOException("the data of " + directory + " cannot be removed", e);
-        }
+        Uncheck.run(new DataDirectory(directory)::delete);
     }
 
     private List<ProcessHandle> backends() {
@@ -263,14 +255,10 @@ public final class PostgresServer {
     }
 
     private static Optional<Integer> rememberedPort(Path directory) {
-        Path file = directory.resolve(PORT_FILE);
-        try {
-            return Files.exists(file)
-                    ? Optional.of(Integer.valueOf(Files.readString(file).strip()))
-                    : Optional.empty();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
-        }
+        return Optional.of(directory.resolve(PORT_FILE))
+                .filter(Files::exists)
+                .map(file -> Integer.valueOf(
+                        Uncheck.get(() -> Files.readString(file)).strip()));
     }
 
     private static String identifier(String name) {

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * A process that we started. It outlives us, leads a process group of its own, and is found again through a file beside
@@ -93,13 +94,11 @@ public final class OwnProcess {
         if (Files.notExists(directory)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(directory)) {
+        try (Stream<Path> files = Uncheck.apply(Files::list, directory)) {
             return files.map(file -> file.getFileName().toString())
                     .filter(file -> file.endsWith(NOTE))
                     .flatMap(file -> find(directory, file.substring(0, file.length() - NOTE.length())).stream())
                     .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read what was started in " + directory, e);
         }
     }
 

@@ -19,9 +19,7 @@ import org.mitre.synthea.engine.Generator;
 import org.mitre.synthea.engine.Generator.GeneratorOptions;
 import org.mitre.synthea.helpers.Config;
 
-/**
- * Makes synthetic people, the same ones for the same seed, and keeps a few whose records are varied and not too long.
- */
+/** Makes synthetic people, the same for the same seed, and keeps a few whose records are varied and not too long. */
 public final class MakePatients {
     private static final long TODAY = 1_775_001_600_000L; // 2026-04-01T00:00:00Z
     private static final Pattern TYPE = Pattern.compile("\"resource\": \\{\\s*\"resourceType\": \"([A-Za-z]+)\"");
@@ -40,8 +38,7 @@ public final class MakePatients {
         Path work = Files.createTempDirectory("synthea");
         generate(seed, people, work);
         List<Bundle> made = read(work.resolve("fhir"));
-        List<Bundle> kept = keep == 0 ? made : choose(made, keep, entries);
-        write(kept, into);
+        write(keep == 0 ? made : choose(made, keep, entries), into);
         System.exit(0);
     }
 

@@ -1,11 +1,8 @@
 package health.countersign.billing;
 
 import health.countersign.member.review.RuleBook;
-import health.countersign.member.review.RuleBook.RatedRule;
 import health.countersign.member.review.RuleSettings;
 import health.countersign.member.review.rule.SharedRules;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * What a billing office asks of a change: of an insurer's answers, that they match the claims that it made; of its own
@@ -16,13 +13,11 @@ public final class BillingRules {
 
     /** The rule book of a billing office. */
     public static RuleBook book(RuleSettings settings) {
-        List<RatedRule> rules = Stream.of(
-                        SharedRules.forEveryEntry(),
-                        SharedRules.forAnswers(settings),
-                        SharedRules.forClaims(settings),
-                        SharedRules.forPayments(settings))
-                .flatMap(List::stream)
-                .toList();
-        return RuleBook.of(rules, settings);
+        return RuleBook.of(
+                settings,
+                SharedRules.forEveryEntry(),
+                SharedRules.forAnswers(settings),
+                SharedRules.forClaims(settings),
+                SharedRules.forPayments(settings));
     }
 }

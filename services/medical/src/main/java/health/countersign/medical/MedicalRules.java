@@ -7,7 +7,6 @@ import health.countersign.member.review.RuleBook.RatedRule;
 import health.countersign.member.review.RuleSettings;
 import health.countersign.member.review.rule.SharedRules;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** What a hospital or clinic asks of a change. It reads every section: it judges clinical time and also the bills. */
 public final class MedicalRules {
@@ -20,9 +19,6 @@ public final class MedicalRules {
                 remark(VisitRules.forward()),
                 remark(VisitRules.outside(settings)),
                 remark(VisitRules.far(settings)));
-        return RuleBook.of(
-                Stream.concat(clinical.stream(), SharedRules.all(settings).stream())
-                        .toList(),
-                settings);
+        return RuleBook.of(settings, clinical, SharedRules.all(settings));
     }
 }

@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * A clinical entry begins within the visit that it names. In real data one in ten does not: results and orders come
- * hours to weeks after the visit (infra/synthea/data.md), so these are remarks: one for what is near, one for what is
- * far.
+ * hours to weeks after the visit (infra/synthea/data.md), so these are remarks.
  */
 final class VisitRules {
     private VisitRules() {}

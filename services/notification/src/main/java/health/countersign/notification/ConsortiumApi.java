@@ -5,6 +5,7 @@ import health.countersign.notification.event.Sentences;
 import health.countersign.notification.log.Versions;
 import health.countersign.notification.log.Voices;
 import health.countersign.notification.stream.Entitlement;
+import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.Bearer;
 import io.vertx.core.Handler;
 import io.vertx.core.json.Json;
@@ -17,7 +18,7 @@ record ConsortiumApi(Versions versions, Entitlement entitlement, Sentences sente
     public void handle(RoutingContext context) {
         OrganizationId caller = Bearer.caller(context).organization();
         entitlement.requireMember(caller);
-        ConsortiumTree tree = new ConsortiumTree(versions, sentences, voices);
-        context.response().putHeader("content-type", "application/json").end(Json.encodeToBuffer(tree.of(caller)));
+        ConsortiumTree tree = new ConsortiumTree(versions, versions.inForce(), sentences, voices);
+        Answer.json(200, Json.encodeToBuffer(tree.of(caller))).send(context);
     }
 }

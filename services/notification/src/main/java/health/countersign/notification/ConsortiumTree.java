@@ -22,22 +22,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** What a page needs to know of the consortium to show names instead of ids: {@code GET /v1/consortium}. */
-final class ConsortiumTree {
-    private final Versions versions;
-    private final Epoch epoch;
-    private final ConsortiumDocument document;
-    private final Sentences sentences;
-    private final Voices voices;
-
-    ConsortiumTree(Versions versions, Sentences sentences, Voices voices) {
-        this.versions = versions;
-        this.epoch = versions.inForce();
-        this.document = epoch.document();
-        this.sentences = sentences;
-        this.voices = voices;
-    }
+record ConsortiumTree(Versions versions, Epoch epoch, Sentences sentences, Voices voices) {
 
     Map<String, Object> of(OrganizationId caller) {
+        ConsortiumDocument document = epoch.document();
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("consortium", document.version().id());
         tree.put("version", document.version().version());
@@ -53,10 +41,8 @@ final class ConsortiumTree {
         tree.put("pending", versions.pending(epoch).stream().map(this::pending).toList());
         voices.since().ifPresent(time -> tree.put("heardSince", time.toString()));
         tree.put("sections", sections());
-        Map<String, Object> seal = new LinkedHashMap<>();
-        seal.put("policy", document.sealPolicy().text());
-        seal.put("organizations", ids(document.resolvedSealPolicy().organizations()));
-        tree.put("seal", seal);
+        List<String> signers = ids(document.resolvedSealPolicy().organizations());
+        tree.put("seal", Map.of("policy", document.sealPolicy().text(), "organizations", signers));
         tree.put("codes", new TreeMap<>(sentences.byCode()));
         return tree;
     }
@@ -103,8 +89,8 @@ final class ConsortiumTree {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("fingerprint", amendment.fingerprint().hex());
         tree.put("version", amendment.version());
-        tree.put("joining", onlyIn(amendment.document(), document));
-        tree.put("leaving", onlyIn(document, amendment.document()));
+        tree.put("joining", onlyIn(amendment.document(), epoch.document()));
+        tree.put("leaving", onlyIn(epoch.document(), amendment.document()));
         tree.put("signed", ids(ballot.signed()));
         tree.put("missing", ids(ballot.missing()));
         tree.put("required", ids(ballot.required()));
@@ -120,7 +106,7 @@ final class ConsortiumTree {
     }
 
     private List<Object> sections() {
-        return new TreeMap<>(document.sections())
+        return new TreeMap<>(epoch.document().sections())
                 .entrySet().stream()
                         .<Object>map(entry -> section(entry.getKey(), entry.getValue()))
                         .toList();
@@ -133,9 +119,8 @@ final class ConsortiumTree {
         tree.put("readers", ids(epoch.readers(section, epoch.everybody())));
         tree.put("policy", terms.policy().text());
         Map<String, Object> named = new LinkedHashMap<>();
-        document.organizations().stream()
-                .map(Organization::id)
-                .filter(author -> document.writes(author, section))
+        epoch.members().stream()
+                .filter(author -> epoch.document().writes(author, section))
                 .forEach(author -> named.put(author.value(), named(section, author)));
         tree.put("named", named);
         return tree;

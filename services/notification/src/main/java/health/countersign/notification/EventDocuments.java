@@ -9,12 +9,10 @@ import health.countersign.notification.stream.CloudEvent;
 import health.countersign.platform.http.Answer;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.apache.commons.io.function.Uncheck;
 
 /** The JSON Schemas that events name, and the AsyncAPI document. Both take their schemas from the OpenAPI document. */
 final class EventDocuments {
@@ -60,13 +58,10 @@ final class EventDocuments {
     }
 
     static ObjectNode asyncApi() {
-        try (InputStream in = EventDocuments.class.getResourceAsStream("asyncapi.yaml")) {
-            ObjectNode document = (ObjectNode) new YAMLMapper().readTree(in);
-            addReferenced(document.withObject("/components/schemas"), document.deepCopy(), NotificationApi.document());
-            return document;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        ObjectNode document = (ObjectNode)
+                Uncheck.get(() -> new YAMLMapper().readTree(EventDocuments.class.getResourceAsStream("asyncapi.yaml")));
+        addReferenced(document.withObject("/components/schemas"), document.deepCopy(), NotificationApi.document());
+        return document;
     }
 
     /** Copies the schemas of the OpenAPI document that a part refers to, and those that they refer to. */

@@ -108,7 +108,7 @@ final class EventsApi {
     void stream(RoutingContext context) {
         Optional<Ticket> ticket = Optional.ofNullable(context.get(Ticket.class.getName()));
         Reader reader = ticket.map(Ticket::reader)
-                .orElseGet(() -> new Reader(Bearer.caller(context, Scopes.READ), Purpose.of(context.request())));
+                .orElseGet(() -> new Reader(Bearer.caller(context, Reader.SCOPE), Purpose.of(context.request())));
         OrganizationId subscriber = reader.organization();
         streams.entitlement().requireMember(subscriber);
         String origin = context.request().getHeader("origin");

@@ -2,7 +2,6 @@ package health.countersign.notification;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.notification.cursor.ExpiredException;
-import health.countersign.notification.cursor.GapTree;
 import health.countersign.notification.cursor.Progress;
 import health.countersign.notification.stream.Subscription;
 import io.vertx.core.http.HttpServerResponse;
@@ -64,8 +63,8 @@ final class EventsOutlet implements Subscription.Outlet {
 
     @Override
     public void lost(List<ExpiredException.Gap> gaps, Progress at) {
-        String missing =
-                Json.encode(Map.of("missing", gaps.stream().map(GapTree::of).toList()));
+        String missing = Json.encode(
+                Map.of("missing", gaps.stream().map(ExpiredException.Gap::tree).toList()));
         given = true;
         write("event: gap\nid: " + ids.seen(at) + "\ndata: " + missing + "\n\n");
     }

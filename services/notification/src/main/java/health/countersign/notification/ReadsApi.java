@@ -7,6 +7,7 @@ import health.countersign.notification.stream.ReadsFile;
 import health.countersign.notification.stream.StreamRead;
 import health.countersign.notification.stream.StreamRecorder;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.Purpose;
@@ -20,12 +21,11 @@ import java.util.Map;
 /** {@code GET /v1/reads?card=}: who of the caller's organization heard of a card here. */
 record ReadsApi(Vertx vertx, Entitlement entitlement, ReadsFile file, StreamRecorder recorder)
         implements Handler<RoutingContext> {
-    private static final String SCOPE = "cards:read";
     private static final int PAGE = 1_000;
 
     @Override
     public void handle(RoutingContext context) {
-        Caller caller = Bearer.caller(context, SCOPE);
+        Caller caller = Bearer.caller(context, Reader.SCOPE);
         entitlement.requireMember(caller.organization());
         CardId card = card(context);
         long after = after(context);
@@ -47,9 +47,7 @@ record ReadsApi(Vertx vertx, Entitlement entitlement, ReadsFile file, StreamReco
             context.response()
                     .putHeader("link", "</v1/reads?card=%s&after=%d>; rel=\"next\"".formatted(card.value(), last));
         }
-        context.response()
-                .putHeader("content-type", "application/json")
-                .end(Json.encodeToBuffer(Map.of("reads", page)));
+        Answer.json(200, Json.encodeToBuffer(Map.of("reads", page))).send(context);
     }
 
     private static CardId card(RoutingContext context) {

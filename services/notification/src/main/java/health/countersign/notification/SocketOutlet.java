@@ -1,7 +1,6 @@
 package health.countersign.notification;
 
 import health.countersign.notification.cursor.ExpiredException;
-import health.countersign.notification.cursor.GapTree;
 import health.countersign.notification.cursor.Progress;
 import health.countersign.notification.stream.Subscription;
 import java.util.LinkedHashMap;
@@ -60,7 +59,7 @@ final class SocketOutlet implements Subscription.Outlet {
     @Override
     public void lost(List<ExpiredException.Gap> gaps, Progress at) {
         Map<String, Object> message = at("gap", at);
-        message.put("missing", gaps.stream().map(GapTree::of).toList());
+        message.put("missing", gaps.stream().map(ExpiredException.Gap::tree).toList());
         socket.send(message);
     }
 

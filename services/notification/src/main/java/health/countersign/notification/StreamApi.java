@@ -116,8 +116,8 @@ final class StreamApi {
             socket.close(CloseCode.WITHDRAWN.number(), "the organization is not a member of the consortium");
             return;
         }
-        if (!reader.caller().may(Scopes.READ)) {
-            socket.close(CloseCode.WITHDRAWN.number(), "the token lacks the scope " + Scopes.READ);
+        if (!reader.caller().may(Reader.SCOPE)) {
+            socket.close(CloseCode.WITHDRAWN.number(), "the token lacks the scope " + Reader.SCOPE);
             return;
         }
         StreamSocket stream = new StreamSocket(vertx, streams.at(address), socket, reader);

@@ -1,6 +1,7 @@
 package health.countersign.notification;
 
 import health.countersign.notification.stream.Reader;
+import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Handler;
@@ -11,13 +12,8 @@ import io.vertx.ext.web.RoutingContext;
 record TicketApi(Tickets tickets) implements Handler<RoutingContext> {
     @Override
     public void handle(RoutingContext context) {
-        String ticket = tickets.issue(new Reader(Bearer.caller(context, Scopes.READ), Purpose.of(context.request())));
-        context.response()
-                .setStatusCode(201)
-                .putHeader("content-type", "application/json")
-                .end(new JsonObject()
-                        .put("ticket", ticket)
-                        .put("expiresIn", Tickets.LIFE.toSeconds())
-                        .toBuffer());
+        String ticket = tickets.issue(new Reader(Bearer.caller(context, Reader.SCOPE), Purpose.of(context.request())));
+        JsonObject issued = new JsonObject().put("ticket", ticket).put("expiresIn", Tickets.LIFE.toSeconds());
+        Answer.json(201, issued.toBuffer()).send(context);
     }
 }

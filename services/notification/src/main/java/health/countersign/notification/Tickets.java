@@ -2,15 +2,12 @@ package health.countersign.notification;
 
 import health.countersign.domain.Base64Url;
 import health.countersign.domain.OrganizationId;
+import health.countersign.notification.cursor.AesGcm;
 import health.countersign.notification.cursor.CursorCodec;
 import health.countersign.notification.stream.Reader;
 import health.countersign.platform.auth.Caller;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,9 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import javax.crypto.Cipher;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * One-time tickets for browsers, which cannot send a token when they open a stream. A ticket is its caller, encrypted
@@ -30,8 +24,6 @@ import javax.crypto.spec.SecretKeySpec;
 final class Tickets {
     static final Duration LIFE = Duration.ofSeconds(30);
     private static final int MOST_USED = 10_000;
-    private static final int NONCE_BYTES = 12;
-    private static final int TAG_BITS = 128;
 
     /** What a ticket of ours says. */
     record Ticket(String text, Reader reader, Instant issued) {
@@ -41,9 +33,8 @@ final class Tickets {
     }
 
     private final InstantSource clock;
-    private final SecretKeySpec key;
+    private final AesGcm key;
     private final Duration session;
-    private final SecureRandom random = new SecureRandom();
     /** Those that have opened their stream, until they are too old for it. */
     private final Map<String, Instant> used = new HashMap<>();
 
@@ -53,7 +44,7 @@ final class Tickets {
      */
     Tickets(InstantSource clock, byte[] secret, Duration session) {
         this.clock = clock;
-        this.key = new SecretKeySpec(CursorCodec.derive(secret, "countersign/ticket/v1"), "AES");
+        this.key = new AesGcm(CursorCodec.derive(secret, "countersign/ticket/v1"));
         this.session = session;
     }
 
@@ -63,25 +54,13 @@ final class Tickets {
 
     String issue(Reader reader) {
         Caller caller = reader.caller();
-        byte[] content = new JsonObject()
+        JsonObject content = new JsonObject()
                 .put("organization", caller.organization().value())
                 .put("subject", caller.subject())
                 .put("scopes", new JsonArray(List.copyOf(caller.scopes())))
                 .put("purpose", reader.purpose().orElse(null))
-                .put("issued", now().toEpochMilli())
-                .toBuffer()
-                .getBytes();
-        byte[] nonce = new byte[NONCE_BYTES];
-        random.nextBytes(nonce);
-        try {
-            byte[] sealed = cipher(Cipher.ENCRYPT_MODE, nonce).doFinal(content);
-            return Base64Url.encode(ByteBuffer.allocate(nonce.length + sealed.length)
-                    .put(nonce)
-                    .put(sealed)
-                    .array());
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES-GCM", e);
-        }
+                .put("issued", now().toEpochMilli());
+        return Base64Url.encode(key.encrypt(content, ""));
     }
 
     /** The ticket, the first time that it is shown here and while it lives. */
@@ -97,14 +76,10 @@ final class Tickets {
     /** The ticket, used or not, if it is ours and its session is not over. */
     Optional<Ticket> read(String text) {
         try {
-            byte[] all = Base64Url.decode(text);
-            if (all.length <= NONCE_BYTES) {
-                return Optional.empty();
-            }
-            byte[] content = cipher(Cipher.DECRYPT_MODE, all).doFinal(all, NONCE_BYTES, all.length - NONCE_BYTES);
-            return Optional.of(ticket(text, new JsonObject(Buffer.buffer(content))))
+            return key.decrypt(Base64Url.decode(text), "")
+                    .map(content -> ticket(text, content))
                     .filter(ticket -> now().isBefore(end(ticket)));
-        } catch (GeneralSecurityException | IllegalArgumentException notOurs) {
+        } catch (IllegalArgumentException notOurs) {
             return Optional.empty();
         }
     }
@@ -121,11 +96,5 @@ final class Tickets {
                 content.getString("subject"));
         Reader reader = new Reader(caller, Optional.ofNullable(content.getString("purpose")));
         return new Ticket(text, reader, Instant.ofEpochMilli(content.getLong("issued")));
-    }
-
-    private Cipher cipher(int mode, byte[] nonce) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
-        return cipher;
     }
 }

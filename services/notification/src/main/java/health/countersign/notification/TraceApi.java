@@ -8,6 +8,7 @@ import health.countersign.notification.stream.CloudEvent;
 import health.countersign.notification.stream.Reader;
 import health.countersign.notification.stream.Streams;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Future;
@@ -15,7 +16,6 @@ import io.vertx.core.Handler;
 import io.vertx.core.json.Json;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,15 +30,13 @@ import java.util.stream.Stream;
 record TraceApi(Streams streams) implements Handler<RoutingContext> {
     @Override
     public void handle(RoutingContext context) {
-        Caller caller = Bearer.caller(context, Scopes.READ);
+        Caller caller = Bearer.caller(context, Reader.SCOPE);
         streams.entitlement().requireMember(caller.organization());
         String id = context.pathParam("anything").strip();
         List<Notification> found = find(caller.organization(), id);
         record(new Reader(caller, Purpose.of(context.request())), found)
-                .onSuccess(v -> context.response()
-                        .putHeader("content-type", "application/json")
-                        .end(Json.encodeToBuffer(
-                                answer(found, caller.organization(), CloudEvent.address(context.request())))))
+                .map(v -> answer(found, caller.organization(), CloudEvent.address(context.request())))
+                .onSuccess(tree -> Answer.json(200, Json.encodeToBuffer(tree)).send(context))
                 .onFailure(context::fail);
     }
 
@@ -80,9 +78,6 @@ record TraceApi(Streams streams) implements Handler<RoutingContext> {
                             told.add(Map.of("organization", organization.value(), "at", at.toString())));
             steps.add(Map.of("event", streams.envelope().tree(step, steps.size() + 1L, caller, address), "told", told));
         }
-        Map<String, Object> tree = new LinkedHashMap<>();
-        tree.put("steps", steps);
-        tree.put("toldSince", streams.told().since().toString());
-        return tree;
+        return Map.of("steps", steps, "toldSince", streams.told().since().toString());
     }
 }

@@ -4,7 +4,6 @@ import health.countersign.domain.MalformedException;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.notification.cursor.ExpiredException;
-import health.countersign.notification.cursor.GapTree;
 import health.countersign.notification.cursor.InvalidCursorException;
 import health.countersign.notification.cursor.Progress;
 import health.countersign.notification.stream.CloudEvent;
@@ -193,7 +192,7 @@ record WebhookStreams(Vertx vertx, Streams streams) implements Notifications {
         @Override
         public void lost(List<ExpiredException.Gap> gaps, Progress at) {
             if (!closed) {
-                taker.lost(gaps.stream().map(GapTree::of).toList());
+                taker.lost(gaps.stream().map(ExpiredException.Gap::tree).toList());
             }
         }
 

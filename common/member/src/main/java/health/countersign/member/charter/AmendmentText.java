@@ -43,7 +43,7 @@ public final class AmendmentText {
         Stream.of(Section.values()).forEach(section -> lines.addAll(section(section)));
         lines.addAll(partners());
         if (!old.sealPolicy().equals(next.sealPolicy())) {
-            lines.add("Batches are sealed by %s, instead of %s"
+            lines.add("Batches are signed by %s, instead of %s"
                     .formatted(next.sealPolicy().text(), old.sealPolicy().text()));
         }
         if (!file.before().chain().equals(file.amendment().chain())) {
@@ -74,7 +74,7 @@ public final class AmendmentText {
         lines.add("Sections");
         new TreeMap<>(next.sections()).forEach((section, terms) -> lines.add(Terms.section(next, section, terms)));
         lines.addAll(Terms.partners(next));
-        lines.add("Batches are sealed by " + next.sealPolicy().text());
+        lines.add("Batches are signed by " + next.sealPolicy().text());
         file.amendment().chain().map(Terms::chain).ifPresent(lines::addAll);
         return lines;
     }

@@ -32,7 +32,7 @@ public final class Terms {
         lines.add("");
         lines.addAll(partners(document));
         lines.add("");
-        lines.add("Batches are sealed by " + document.sealPolicy().text());
+        lines.add("Batches are signed by " + document.sealPolicy().text());
         lines.addAll(file.draft().chain().map(Terms::chain).orElse(List.of("The ledger proves no commits")));
         lines.add("");
         lines.add("Fingerprint of this draft: " + file.fingerprint());

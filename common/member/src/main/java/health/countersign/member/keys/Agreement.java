@@ -173,7 +173,7 @@ public record Agreement(
         int sealers = document.resolvedSealPolicy().organizations().size();
         if (sealers > Sealers.MOST) {
             throw new IllegalArgumentException(
-                    "%d organizations would seal, and at most %d can: name a committee, such as '%s'"
+                    "%d organizations would sign batches, and at most %d can: name a committee, such as '%s'"
                             .formatted(
                                     sealers,
                                     Sealers.MOST,

@@ -22,6 +22,16 @@ public final class RuleBook {
         return new RuleBook(rules.stream().map(settings::rated).toList());
     }
 
+    /** The same for groups of rules, in their order. */
+    @SafeVarargs
+    public static RuleBook of(RuleSettings settings, List<RatedRule>... groups) {
+        List<RatedRule> rules = new ArrayList<>();
+        for (List<RatedRule> group : groups) {
+            rules.addAll(group);
+        }
+        return of(rules, settings);
+    }
+
     /** Asks every rule, so that an author can put everything right at once; a change without shape only the first. */
     public ReviewVerdict review(ProposedChange change, CardState card) {
         List<Finding> refusals = new ArrayList<>();

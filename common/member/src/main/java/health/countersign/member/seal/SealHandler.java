@@ -170,7 +170,7 @@ public final class SealHandler {
                 .addKeyValue("lane", position.lane())
                 .addKeyValue("seq", position.seq())
                 .addKeyValue("condition", violations.get(0).condition().wire())
-                .log("objected to a batch that cannot be sealed");
+                .log("objected to an invalid batch");
         byte[] bytes = Objection.signedBytes(position, self.id(), violations);
         return new BatchObjected(new Objection(position, self.id(), violations, self.sign(keys, bytes)));
     }

@@ -122,7 +122,7 @@ class LargeConsortiumTest {
                 "embedded");
 
         assertThatThrownBy(() -> document(all))
-                .hasMessageContainingAll("33 organizations would seal", "at most 32", COMMITTEE);
+                .hasMessageContainingAll("33 organizations would sign batches", "at most 32", COMMITTEE);
     }
 
     @Test

@@ -8,28 +8,22 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * What a broker had on its disk at one moment. With that it comes back after a power failure, which takes what it had
  * confirmed and the system had not written yet.
  */
-public final class DiskCopy {
+public record DiskCopy(Path data, Path copy) {
     /** What controllers know, and how they voted: Kafka forces each write to the disk, so no power failure takes it. */
     private static final String CONTROLLERS = "__cluster_metadata-0";
-
-    private final Path data;
-    private final Path copy;
-
-    private DiskCopy(Path data, Path copy) {
-        this.data = data;
-        this.copy = copy;
-    }
 
     /** Copies the data of a broker, best while it is paused: all files are of the same moment then. */
     public static DiskCopy of(Path data) {
         Path copy = data.resolveSibling(data.getFileName() + "-before");
         // What Kafka keeps of its transactions must not be older than the records in them: it comes last.
-        for (Path each : below(data, Comparator.reverseOrder())) {
+        for (Path each : below(data)) {
             Path to = copy.resolve(data.relativize(each));
             try {
                 if (Files.isDirectory(each)) {
@@ -59,19 +53,13 @@ public final class DiskCopy {
     }
 
     private static void replace(Path directory, Path by) {
-        try {
-            for (Path each : below(directory, Comparator.reverseOrder())) {
-                Files.delete(each);
-            }
-            Files.move(by, directory);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Uncheck.run(() -> PathUtils.deleteDirectory(directory));
+        Uncheck.run(() -> Files.move(by, directory));
     }
 
-    private static List<Path> below(Path directory, Comparator<Path> order) {
+    private static List<Path> below(Path directory) {
         try (Stream<Path> all = Files.walk(directory)) {
-            return all.sorted(order).toList();
+            return all.sorted(Comparator.reverseOrder()).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,6 +5,7 @@ import health.countersign.embedded.DirectoryLock;
 import health.countersign.embedded.EmbeddedStartException;
 import health.countersign.embedded.Ports;
 import health.countersign.embedded.Remembered;
+import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.Transaction;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -13,6 +14,7 @@ import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import java.net.URI;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -45,7 +47,7 @@ public final class EmbeddedLedgerNode {
         this.eventsPort = settings.eventsPort() == 0
                 ? Ports.chooseBeside(facts.number("events.port"), port)
                 : Ports.choose(settings.eventsPort(), 0);
-        this.validatorKey = facts.text("validator.key").orElseGet(ValidatorKey::create);
+        this.validatorKey = facts.text("validator.key").orElseGet(EmbeddedLedgerNode::newValidatorKey);
         facts.put("port", port)
                 .put("events.port", eventsPort)
                 .put("validator.key", validatorKey)
@@ -78,6 +80,15 @@ public final class EmbeddedLedgerNode {
             lock.close();
             throw e;
         }
+    }
+
+    /** It only names this node in the validator set: its private half is not kept. */
+    private static String newValidatorKey() {
+        return Base64.getEncoder()
+                .encodeToString(Ed25519.preferred()
+                        .signingKey(Ed25519.newSeed())
+                        .publicKey()
+                        .bytes());
     }
 
     private Future<EmbeddedLedgerNode> listen() {

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** The query parameters of BigchainDB's API, with its sentences for what it does not take. */
-final class Parameters {
+record Parameters(RoutingContext context) {
     /** When a posted transaction is answered. */
     enum Mode {
         ASYNC,
@@ -20,12 +20,6 @@ final class Parameters {
     private static final Pattern KEY = Pattern.compile("[1-9a-zA-Z&&[^IOl]]{43,44}");
     private static final String MISSING =
             "Missing required parameter in the JSON body or the post body or the query string";
-
-    private final RoutingContext context;
-
-    Parameters(RoutingContext context) {
-        this.context = context;
-    }
 
     Mode mode() {
         return optional("mode", text -> choice(Mode.class, text, "Mode must be \"async\", \"sync\" or \"commit\""))

@@ -22,12 +22,7 @@ import org.rocksdb.WriteBatch;
  *   <li>owners: public key, place, output → id
  * </ul>
  */
-final class StoreIndexes {
-    private final StoreFiles files;
-
-    StoreIndexes(StoreFiles files) {
-        this.files = files;
-    }
+record StoreIndexes(StoreFiles files) {
 
     void put(WriteBatch batch, Transaction tx, Place place) {
         byte[] id = StoreKeys.id(tx.id());

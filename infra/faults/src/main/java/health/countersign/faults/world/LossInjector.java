@@ -187,7 +187,7 @@ public final class LossInjector {
 
     /** What is in a directory before the directory. */
     private static void all(Path directory, IOConsumer<Path> action) {
-        try (Stream<Path> all = Uncheck.get(() -> Files.walk(directory))) {
+        try (Stream<Path> all = Uncheck.<Path, Stream<Path>>apply(Files::walk, directory)) {
             all.sorted(Comparator.reverseOrder()).forEach(action.asConsumer());
         }
     }

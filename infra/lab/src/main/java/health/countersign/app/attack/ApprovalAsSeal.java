@@ -8,8 +8,8 @@ import java.util.Optional;
 final class ApprovalAsSeal extends Attack {
     ApprovalAsSeal() {
         super(
-                "an approval used as a seal",
-                "a batch is sent to the ledger with approvals, then with its message signed by approval keys, as seals",
+                "an approval used as a batch signature",
+                "a batch is sent to the ledger with approvals, then with its message signed by approval keys",
                 "the ledger refuses both");
     }
 

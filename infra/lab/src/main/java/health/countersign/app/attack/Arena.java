@@ -66,7 +66,7 @@ public record Arena(ConsortiumClients clients, Cast cast, EventLog log, Forge fo
                 .map(Organization::id)
                 .collect(Collectors.toSet());
         await(witness.objections(draft.position(), condition, everybody));
-        return Result.held("all %d members objected and none sealed: %s, %s"
+        return Result.held("all %d members objected and none signed: %s, %s"
                 .formatted(everybody.size(), condition.wire(), condition.sentence()));
     }
 

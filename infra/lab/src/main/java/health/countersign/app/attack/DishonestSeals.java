@@ -22,8 +22,8 @@ final class DishonestSeals extends Attack {
 
     DishonestSeals() {
         super(
-                "a batch sealed by dishonest members",
-                "three members seal a batch with a change that nobody approved; the ledger cannot but take it",
+                "a batch signed by dishonest members",
+                "three members sign a batch with a change that nobody approved; the ledger cannot but take it",
                 "everybody sees that the change lacks its quorum, nobody applies it, and the lane goes on after it");
     }
 

@@ -22,7 +22,7 @@ final class StraightToLedger extends Attack {
     StraightToLedger() {
         super(
                 "an unapproved transaction written straight to the ledger",
-                "one member sends a batch with its own seal alone, and founds a lane of its own beside the agreed ones",
+                "one member sends a batch that only it has signed, and founds a lane of its own beside the agreed ones",
                 "the ledger refuses the batch; the lane is there, but it is nobody's, and is named as such");
     }
 
@@ -32,7 +32,7 @@ final class StraightToLedger extends Attack {
         SigningKey alone = arena.forge().sealKey(arena.cast().author());
         Optional<String> error = arena.refusal(draft, member -> alone.sign(draft.message()));
         if (error.isEmpty()) {
-            return Result.succeeded("the ledger took a batch with one seal");
+            return Result.succeeded("the ledger took a batch with one signature");
         }
         Transaction lane = laneAlone(arena, alone);
         arena.await(founded(arena, lane));

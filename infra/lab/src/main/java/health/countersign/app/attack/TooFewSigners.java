@@ -11,7 +11,7 @@ final class TooFewSigners extends Attack {
         super(
                 "a change signed by too few",
                 "a draft in the log holds a medical change that billing office and insurer approved, and no clinician",
-                "every member objects, nobody seals");
+                "every member objects, nobody signs");
     }
 
     @Override

@@ -11,7 +11,7 @@ final class WrongLane extends Attack {
         super(
                 "a card on a wrong lane",
                 "a draft for another lane holds a change of a card that does not belong there, with a full quorum",
-                "every member objects, nobody seals");
+                "every member objects, nobody signs");
     }
 
     @Override

@@ -43,7 +43,7 @@ final class Activity {
         if (!Files.isDirectory(THREADS)) {
             return 0;
         }
-        try (Stream<Path> threads = Uncheck.get(() -> Files.list(THREADS))) {
+        try (Stream<Path> threads = Uncheck.apply(Files::list, THREADS)) {
             return threads.mapToLong(Activity::wakeUps).sum();
         }
     }

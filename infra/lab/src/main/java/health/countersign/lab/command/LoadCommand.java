@@ -114,7 +114,7 @@ public final class LoadCommand extends ConsoleCommand {
     @Option(
             names = "--organizations",
             paramLabel = "N",
-            description = "Start so many, 5 to 400: a fifth are billing offices and a fifth insurers. Five seal, and "
+            description = "Start so many, 5 to 400: a fifth are billing offices and a fifth insurers. Five sign, and "
                     + "each card has four parties. Default: five that are parties of every card.")
     private Optional<Integer> organizations = Optional.empty();
 

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
         name = "verify",
         description = {
             "Verifies every lane from the ledger's API and the consortium file alone.",
-            "It checks the genesis, chain and seals of each lane, and the author, approvals, policy and "
+            "It checks the genesis, chain and signatures of each lane, and the author, approvals, policy and "
                     + "base versions of each change. It asks no service and needs no key.",
             "With --pack it verifies what 'export' wrote, including contents, without network access. For "
                     + "each change of the pack's cards it prints who approved or refused it, when, and whether its "

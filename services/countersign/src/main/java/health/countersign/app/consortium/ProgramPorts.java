@@ -2,6 +2,7 @@ package health.countersign.app.consortium;
 
 import health.countersign.domain.OrganizationId;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -91,13 +92,14 @@ public record ProgramPorts(
     }
 
     private static ProgramPorts blocks(int base, int kind, int management) {
-        int last = base + management + (ProgramKind.values().length + 1) * kind;
+        List<ProgramKind> kinds = List.of(ProgramKind.values());
+        int last = base + management + (kinds.size() + 1) * kind;
         if (base < 1 || last > 65_535) {
             throw new IllegalArgumentException("the first port must be between 1 and " + (65_535 - last + base));
         }
         return new ProgramPorts(
-                (program, n) -> base + program.ordinal() * kind + n,
-                (program, n) -> base + management + program.ordinal() * kind + n,
-                part -> base + management + ProgramKind.values().length * kind + part);
+                (program, n) -> base + kinds.indexOf(program) * kind + n,
+                (program, n) -> base + management + kinds.indexOf(program) * kind + n,
+                part -> base + management + kinds.size() * kind + part);
     }
 }

@@ -66,7 +66,8 @@ public final class LedgerAudit {
                 () -> chains.get(lane).isEmpty()
                         ? LaneReport.missing(lane)
                         : LaneReport.of(verifier.judgeLane(
-                                lane, chains.get(lane).stream().peek(count)::iterator)),
+                                lane,
+                                () -> chains.get(lane).stream().peek(count).iterator())),
                 false);
         Future<LaneReport> first = judge.apply(0);
         return first.compose(decided -> Future.all(IntStream.range(0, chains.size())

@@ -6,7 +6,6 @@ import health.countersign.gateway.delivery.OwnService.Reply;
 import health.countersign.gateway.journal.State;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 
 /** Searches, reads and writes at the organization's FHIR server, and says what its answers mean for a message. */
 final class FhirRequests implements FhirServer {
@@ -91,11 +91,7 @@ final class FhirRequests implements FhirServer {
         if (bundle.path("entry").isEmpty()) {
             return Future.succeededFuture(Outcome.delivered(List.of()));
         }
-        try {
-            return write(bundle, Buffer.buffer(JSON.writeValueAsBytes(bundle)), SENDS);
-        } catch (IOException e) {
-            return Future.failedFuture(e);
-        }
+        return write(bundle, Buffer.buffer(Uncheck.get(() -> JSON.writeValueAsBytes(bundle))), SENDS);
     }
 
     private Future<Outcome> write(ObjectNode bundle, Buffer bytes, int sends) {

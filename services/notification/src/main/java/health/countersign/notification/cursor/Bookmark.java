@@ -41,28 +41,24 @@ public final class Bookmark {
     /** Succeeds when it is written or cannot be. */
     public Future<Void> write(Progress progress) {
         String cursor = cursors.encode(OWNER, progress);
-        return vertx.<Void>executeBlocking(() -> {
-                    replace(cursor);
-                    return null;
-                })
-                .recover(failure -> {
-                    if (!failed) {
-                        LOG.atWarn()
-                                .addKeyValue("file", file)
-                                .addKeyValue("why", failure.toString())
-                                .log("cannot note what was read; the next start will take longer");
-                    }
-                    failed = true;
-                    return Future.succeededFuture();
-                });
+        return vertx.executeBlocking(() -> replace(cursor)).<Void>mapEmpty().recover(failure -> {
+            if (!failed) {
+                LOG.atWarn()
+                        .addKeyValue("file", file)
+                        .addKeyValue("why", failure.toString())
+                        .log("cannot note what was read; the next start will take longer");
+            }
+            failed = true;
+            return Future.succeededFuture();
+        });
     }
 
     /** Copies of the service may share the folder. */
-    private void replace(String cursor) throws IOException {
+    private Path replace(String cursor) throws IOException {
         Path next = Files.createTempFile(file.toAbsolutePath().getParent(), file.getFileName() + ".", ".tmp");
         try {
             Files.writeString(next, cursor);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            return Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(next);
         }

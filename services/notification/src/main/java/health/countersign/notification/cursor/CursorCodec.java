@@ -1,19 +1,17 @@
 package health.countersign.notification.cursor;
 
+import health.countersign.domain.Base64Url;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Sha256;
 import health.countersign.notification.event.Flow;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Writes progress as an opaque text and reads it back: version, 8 bytes for the log, sequence, lanes, marks and
@@ -33,9 +31,7 @@ public final class CursorCodec {
     /** What 256 lanes take when each of their topics has hundreds of millions of records. */
     private static final int MOST_CHARACTERS = 20 * 1024;
 
-    private static final String HMAC = "HmacSHA256";
-
-    private final SecretKeySpec key;
+    private final byte[] key;
     private final byte[] log;
     private final int lanes;
 
@@ -47,18 +43,18 @@ public final class CursorCodec {
         if (secret.length < 32) {
             throw new IllegalArgumentException("a cursor key has at least 32 bytes");
         }
-        this.key = new SecretKeySpec(derive(secret, "countersign/cursor/v1\0" + consortium), HMAC);
-        this.log = Arrays.copyOf(hmac(key, log.getBytes(StandardCharsets.UTF_8)), LOG_BYTES);
+        this.key = derive(secret, "countersign/cursor/v1\0" + consortium);
+        this.log = Arrays.copyOf(derive(key, log), LOG_BYTES);
         this.lanes = lanes;
     }
 
     /** 32 bytes for one purpose. */
     public static byte[] derive(byte[] secret, String purpose) {
-        return hmac(new SecretKeySpec(secret, HMAC), purpose.getBytes(StandardCharsets.UTF_8));
+        return Sha256.hmac(secret, purpose.getBytes(StandardCharsets.UTF_8));
     }
 
     public String encode(OrganizationId subscriber, Progress progress) {
-        return seal(subscriber, write(progress), progress.latest());
+        return sign(subscriber, write(progress), progress.latest());
     }
 
     /** A cursor that also lets the event source come back that this ticket opened, until then. */
@@ -66,7 +62,7 @@ public final class CursorCodec {
         ByteArrayOutputStream out = write(progress);
         write(out, until.getEpochSecond());
         out.writeBytes(digest(ticket));
-        return seal(subscriber, out, progress.latest());
+        return sign(subscriber, out, progress.latest());
     }
 
     /** Whether who shows this cursor may come back to the stream that this ticket opened. */
@@ -87,7 +83,7 @@ public final class CursorCodec {
     }
 
     private byte[] digest(String ticket) {
-        return Arrays.copyOf(hmac(key, ticket.getBytes(StandardCharsets.UTF_8)), TICKET_BYTES);
+        return Arrays.copyOf(derive(key, ticket), TICKET_BYTES);
     }
 
     private ByteArrayOutputStream write(Progress progress) {
@@ -100,11 +96,11 @@ public final class CursorCodec {
         return out;
     }
 
-    private String seal(OrganizationId subscriber, ByteArrayOutputStream out, Instant latest) {
+    private String sign(OrganizationId subscriber, ByteArrayOutputStream out, Instant latest) {
         write(out, latest.plusNanos(999_999_999).getEpochSecond());
         byte[] body = out.toByteArray();
         ByteBuffer all = ByteBuffer.allocate(body.length + MAC_BYTES).put(body).put(mac(subscriber, body));
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(all.array());
+        return Base64Url.encode(all.array());
     }
 
     /**
@@ -160,14 +156,9 @@ public final class CursorCodec {
     }
 
     private static byte[] bytes(String cursor) {
-        if (cursor.length() > MOST_CHARACTERS) {
-            throw new InvalidCursorException();
-        }
         try {
-            byte[] all = Base64.getUrlDecoder().decode(cursor);
-            boolean oneForm =
-                    Base64.getUrlEncoder().withoutPadding().encodeToString(all).equals(cursor);
-            if (all.length > MAC_BYTES + 2 && oneForm) {
+            byte[] all = cursor.length() > MOST_CHARACTERS ? new byte[0] : Base64Url.decode(cursor);
+            if (all.length > MAC_BYTES + 2) {
                 return all;
             }
         } catch (IllegalArgumentException notBase64) {
@@ -225,16 +216,6 @@ public final class CursorCodec {
                 .put(owner)
                 .put(body)
                 .array();
-        return Arrays.copyOf(hmac(key, bytes), MAC_BYTES);
-    }
-
-    private static byte[] hmac(SecretKeySpec key, byte[] bytes) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(key);
-            return mac.doFinal(bytes);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + HMAC, e);
-        }
+        return Arrays.copyOf(Sha256.hmac(key, bytes), MAC_BYTES);
     }
 }

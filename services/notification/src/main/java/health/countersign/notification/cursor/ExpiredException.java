@@ -2,11 +2,18 @@ package health.countersign.notification.cursor;
 
 import health.countersign.platform.log.TopicLane;
 import java.util.List;
+import java.util.Map;
 
 /** The log no longer has something that comes after a subscriber's progress. */
 public final class ExpiredException extends RuntimeException {
     /** What is missing: from this offset until before that one. */
-    public record Gap(TopicLane lane, long from, long until) {}
+    public record Gap(TopicLane lane, long from, long until) {
+        /** As subscribers are told. */
+        public Map<String, Object> tree() {
+            String topic = lane.topic().wire();
+            return Map.of("topic", topic, "lane", lane.lane(), "from", Math.max(0, from), "until", until);
+        }
+    }
 
     private final transient List<Gap> gaps;
 

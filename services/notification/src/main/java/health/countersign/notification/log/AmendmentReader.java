@@ -10,6 +10,7 @@ import io.vertx.core.Vertx;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,12 +80,8 @@ final class AmendmentReader {
     }
 
     private Future<Void> hear(LanePoll poll) {
-        return vertx.executeBlocking(
-                () -> {
-                    versions.hear(poll.records());
-                    return null;
-                },
-                false);
+        return vertx.executeBlocking(Executors.callable(() -> versions.hear(poll.records())), false)
+                .mapEmpty();
     }
 
     Future<Void> stop() {

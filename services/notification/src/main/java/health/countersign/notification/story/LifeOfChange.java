@@ -121,10 +121,7 @@ public final class LifeOfChange {
     }
 
     private static Map<String, Object> handover(Handover next) {
-        Map<String, Object> tree = new LinkedHashMap<>();
-        tree.put("parties", ids(next.parties()));
-        tree.put("history", next.history());
-        return tree;
+        return Map.of("parties", ids(next.parties()), "history", next.history());
     }
 
     private static String opens(Proposal proposal) {
@@ -160,11 +157,8 @@ public final class LifeOfChange {
     Optional<Notification> decided(Fact fact, ProposalEndorsed event) {
         boolean first = decided.isEmpty() && !isEnded();
         decided = decided.or(() -> Optional.of(fact.place()));
-        return once(first, () -> {
-            Map<String, Object> data = new LinkedHashMap<>();
-            data.put("approving", ids(event.approving()));
-            return told(Step.DECIDED, fact, Optional.empty(), data);
-        });
+        return once(
+                first, () -> told(Step.DECIDED, fact, Optional.empty(), Map.of("approving", ids(event.approving()))));
     }
 
     Optional<Notification> sealed(Fact fact, BatchPosition batch, Collection<OrganizationId> organizations) {
@@ -176,8 +170,7 @@ public final class LifeOfChange {
             data.put("attempt", (long) batch.attempt());
             data.put("organizations", ids(organizations));
             String qualifier = "%d-%d-%d".formatted(batch.lane(), batch.seq(), batch.attempt());
-            return new Notification(
-                    Step.SEALED, facts, Optional.empty(), qualifier, fact.place(), fact.time(), Optional.empty(), data);
+            return notification(Step.SEALED, fact, qualifier, Optional.empty(), data);
         });
     }
 
@@ -189,33 +182,21 @@ public final class LifeOfChange {
             data.put("batch", position.seq());
             data.put("transaction", position.transaction());
             data.put("height", position.height());
-            return new Notification(
-                    Step.COMMITTED,
-                    facts,
-                    Optional.empty(),
-                    "",
-                    fact.place(),
-                    fact.time(),
-                    Optional.of(position),
-                    data);
+            return notification(Step.COMMITTED, fact, "", Optional.of(position), data);
         });
     }
 
     Optional<Notification> rejected(Fact fact, ProposalRejected event) {
         return once(end(fact), () -> {
-            Map<String, Object> data = new LinkedHashMap<>();
-            data.putAll(sentences.code(event.rejection().code()));
+            Map<String, Object> data = sentences.code(event.rejection().code());
             data.put("evidence", event.rejection().tree());
             return told(Step.REJECTED, fact, Optional.empty(), data);
         });
     }
 
     Optional<Notification> expired(Fact fact, ProposalExpired event) {
-        return once(end(fact), () -> {
-            Map<String, Object> data = new LinkedHashMap<>();
-            data.put("deadline", event.deadline().toString());
-            return told(Step.EXPIRED, fact, Optional.empty(), data);
-        });
+        Map<String, Object> data = Map.of("deadline", event.deadline().toString());
+        return once(end(fact), () -> told(Step.EXPIRED, fact, Optional.empty(), data));
     }
 
     private boolean end(Fact fact) {
@@ -228,20 +209,19 @@ public final class LifeOfChange {
         return first ? Optional.of(telling.get()) : Optional.empty();
     }
 
+    private Notification notification(
+            Step step, Fact fact, String qualifier, Optional<LedgerPosition> position, Map<String, Object> data) {
+        return new Notification(step, facts, Optional.empty(), qualifier, fact.place(), fact.time(), position, data);
+    }
+
     private Notification told(Step step, Fact fact, Optional<OrganizationId> actor, Map<String, Object> data) {
         return new Notification(step, facts, actor, "", fact.place(), fact.time(), Optional.empty(), data);
     }
 
     private Notification byOrganization(Step step, Fact fact, OrganizationId organization, Map<String, Object> data) {
-        return new Notification(
-                step,
-                facts,
-                Optional.of(organization),
-                organization.value(),
-                fact.place(),
-                fact.time(),
-                Optional.empty(),
-                data);
+        String qualifier = organization.value();
+        Optional<OrganizationId> actor = Optional.of(organization);
+        return new Notification(step, facts, actor, qualifier, fact.place(), fact.time(), Optional.empty(), data);
     }
 
     private static List<String> ids(Collection<OrganizationId> organizations) {

@@ -13,24 +13,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The envelope of a notification: CloudEvents 1.0 in JSON, with our extensions. */
-public final class CloudEvent {
+/**
+ * The envelope of a notification: CloudEvents 1.0 in JSON, with our extensions.
+ *
+ * @param services where the services of organizations are, as far as that is known
+ * @param publicUrl where this one is; without it, where each subscriber has reached it
+ */
+public record CloudEvent(ConsortiumVersion version, Map<String, URI> services, Optional<URI> publicUrl) {
     /** Where the schemas are served that events name. */
     public static final String SCHEMAS = "/schemas/notification-v1.json";
-
-    private final String consortium;
-    private final Map<String, URI> services;
-    private final Optional<URI> publicUrl;
-
-    /**
-     * @param services where the services of organizations are, as far as that is known
-     * @param publicUrl where this one is; without it, where each subscriber has reached it
-     */
-    public CloudEvent(ConsortiumVersion version, Map<String, URI> services, Optional<URI> publicUrl) {
-        this.consortium = "urn:countersign:" + version.id();
-        this.services = services;
-        this.publicUrl = publicUrl;
-    }
 
     /** The address of this service for whoever sends this request. */
     public static String address(HttpServerRequest request) {
@@ -78,7 +69,7 @@ public final class CloudEvent {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("specversion", "1.0");
         tree.put("id", id);
-        tree.put("source", consortium + ":subscriptions");
+        tree.put("source", urn("subscriptions"));
         tree.put("type", "health.countersign." + name + ".v1");
         tree.put("time", time.toString());
         tree.put("datacontenttype", "application/json");
@@ -113,9 +104,13 @@ public final class CloudEvent {
     }
 
     private String source(Notification notification) {
-        return notification
+        return urn(notification
                 .actor()
-                .map(actor -> consortium + ":organization:" + actor)
-                .orElse(consortium + ":lane:" + notification.place().lane());
+                .map(actor -> "organization:" + actor)
+                .orElse("lane:" + notification.place().lane()));
+    }
+
+    private String urn(String part) {
+        return "urn:countersign:" + version.id() + ":" + part;
     }
 }

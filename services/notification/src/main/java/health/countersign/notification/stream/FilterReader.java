@@ -19,15 +19,9 @@ import java.util.function.Supplier;
  * Reads filters strictly and refuses one that nobody could satisfy: a type, section or organization that never
  * was there.
  */
-public final class FilterReader {
+public record FilterReader(Supplier<Epoch> inForce) {
     private static final Set<String> NAMES = Set.of("types", "sections", "organizations", "cards", "own");
     private static final int MOST_VALUES = 1_000;
-
-    private final Supplier<Epoch> inForce;
-
-    public FilterReader(Supplier<Epoch> inForce) {
-        this.inForce = inForce;
-    }
 
     /**
      * Reads {@code {types, sections, organizations, cards, own}}, each of them optional.

@@ -10,6 +10,9 @@ import java.util.Optional;
  * @param purpose what for, if the caller said so
  */
 public record Reader(Caller caller, Optional<String> purpose) {
+    /** What a token must be good for: a stream tells of the same changes as cards do. */
+    public static final String SCOPE = "cards:read";
+
     public OrganizationId organization() {
         return caller.organization();
     }

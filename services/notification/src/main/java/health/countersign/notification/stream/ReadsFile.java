@@ -25,15 +25,9 @@ import java.util.function.Predicate;
  * The record of who heard of which card: a JSON object on each line, each with a hash over the line before it. Lines
  * are only added; copies of the service may share the file. Blocks.
  */
-public final class ReadsFile {
+public record ReadsFile(Path file) {
     private static final JsonLimits LINE = JsonLimits.ofBytes(256 * 1024);
     private static final int LONGEST_LINE = 256 * 1024;
-
-    private final Path file;
-
-    public ReadsFile(Path file) {
-        this.file = file;
-    }
 
     /**
      * Judges a record without any service.

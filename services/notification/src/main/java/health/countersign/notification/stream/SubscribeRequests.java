@@ -12,14 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads what somebody wants to subscribe to, from a message or from a query. */
-public final class SubscribeRequests {
+public record SubscribeRequests(Streams streams) {
     private static final List<String> LISTS = List.of("types", "sections", "organizations", "cards");
-
-    private final Streams streams;
-
-    public SubscribeRequests(Streams streams) {
-        this.streams = streams;
-    }
 
     /** From the fields {@code filter} and {@code cursor} of a message, both optional. */
     public Subscription.Request of(OrganizationId subscriber, Map<?, ?> message) {

@@ -1,20 +1,17 @@
 package health.countersign.notification.webhook;
 
 import health.countersign.domain.Fields;
+import health.countersign.notification.cursor.AesGcm;
+import health.countersign.notification.cursor.CursorCodec;
 import health.countersign.platform.table.SharedTable;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import javax.crypto.Cipher;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The rows of one subscription in the table: keys {@code <organization>/<id>/<part>}, values JSON under AES-GCM with a
@@ -33,19 +30,16 @@ final class Rows {
     static final String ENDED = "ended/";
 
     private static final byte VERSION = 1;
-    private static final int HEAD_BYTES = 13;
-    private static final int TAG_BITS = 128;
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final SharedTable table;
     private final String prefix;
-    private final SecretKeySpec cipherKey;
+    private final AesGcm cipher;
 
     /** @param prefix of all its keys, as {@link #prefix(String)} gives it */
     Rows(SharedTable table, byte[] secret, String prefix) {
         this.table = table;
         this.prefix = prefix;
-        this.cipherKey = new SecretKeySpec(Hmac.of(secret, prefix.getBytes(StandardCharsets.UTF_8)), "AES");
+        this.cipher = new AesGcm(CursorCodec.derive(secret, prefix));
     }
 
     /** {@code <organization>/<id>/} of a key; empty if it has another form. */
@@ -98,36 +92,15 @@ final class Rows {
     /** Empty also if it was written with another key, or by somebody without one. */
     Optional<JsonObject> read(String part) {
         byte[] value = table.rows().get(key(part));
-        if (value == null || value.length < HEAD_BYTES + TAG_BITS / Byte.SIZE || value[0] != VERSION) {
-            return Optional.empty();
-        }
-        try {
-            byte[] plain =
-                    cipher(Cipher.DECRYPT_MODE, value, part).doFinal(value, HEAD_BYTES, value.length - HEAD_BYTES);
-            return Optional.of(new JsonObject(Buffer.buffer(plain)));
-        } catch (GeneralSecurityException notOurs) {
-            return Optional.empty();
-        }
+        boolean ours = value != null && value.length > 0 && value[0] == VERSION;
+        return ours ? cipher.decrypt(Arrays.copyOfRange(value, 1, value.length), part) : Optional.empty();
     }
 
     byte[] encrypt(String part, JsonObject value) {
-        byte[] head = new byte[HEAD_BYTES];
-        RANDOM.nextBytes(head);
-        head[0] = VERSION;
-        try {
-            byte[] sealed = cipher(Cipher.ENCRYPT_MODE, head, part)
-                    .doFinal(value.toBuffer().getBytes());
-            return Buffer.buffer(head).appendBytes(sealed).getBytes();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES-GCM", e);
-        }
-    }
-
-    private Cipher cipher(int mode, byte[] head, String part) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, cipherKey, new GCMParameterSpec(TAG_BITS, head, 1, HEAD_BYTES - 1));
-        cipher.updateAAD(part.getBytes(StandardCharsets.UTF_8));
-        return cipher;
+        return Buffer.buffer()
+                .appendByte(VERSION)
+                .appendBytes(cipher.encrypt(value, part))
+                .getBytes();
     }
 
     Future<Void> write(String part, JsonObject value) {

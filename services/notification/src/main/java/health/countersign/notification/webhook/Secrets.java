@@ -1,12 +1,13 @@
 package health.countersign.notification.webhook;
 
+import health.countersign.domain.Bytes;
 import health.countersign.domain.MalformedException;
+import health.countersign.domain.Sha256;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.SigningKey;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +27,6 @@ final class Secrets {
     private static final String PREFIX = "whsec_";
     private static final Duration OVERLAP = Duration.ofHours(24);
     private static final int MOST = 5;
-    private static final SecureRandom RANDOM = new SecureRandom();
     private static final Ed25519 ED25519 = Ed25519.preferred();
 
     /** The newest first. */
@@ -85,7 +85,7 @@ final class Secrets {
         byte[] signed =
                 Buffer.buffer(id + "." + timestamp + ".").appendBytes(body).getBytes();
         String signatures = valid(now)
-                .map(key -> "v1," + base64(Hmac.of(bytes(key.getString("secret")), signed)) + " v1a,"
+                .map(key -> "v1," + base64(Sha256.hmac(bytes(key.getString("secret")), signed)) + " v1a,"
                         + base64(signer(key).sign(signed).bytes()))
                 .collect(Collectors.joining(" "));
         return Map.of("webhook-id", id, "webhook-timestamp", timestamp, "webhook-signature", signatures);
@@ -107,9 +107,7 @@ final class Secrets {
     }
 
     private static String random() {
-        byte[] bytes = new byte[32];
-        RANDOM.nextBytes(bytes);
-        return base64(bytes);
+        return base64(Bytes.random(32).array());
     }
 
     private static String base64(byte[] bytes) {

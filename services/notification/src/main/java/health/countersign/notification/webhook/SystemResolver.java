@@ -1,5 +1,6 @@
 package health.countersign.notification.webhook;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.net.InetAddress;
@@ -20,7 +21,8 @@ public final class SystemResolver implements Resolver {
     private final Map<String, Future<List<InetAddress>>> running = new HashMap<>();
 
     /** Its threads end by themselves when they are idle. */
-    private final ExecutorService threads = Executors.newCachedThreadPool(SystemResolver::thread);
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(new DefaultThreadFactory("webhook-resolver", true));
 
     public SystemResolver(Context context) {
         this.context = context;
@@ -43,11 +45,5 @@ public final class SystemResolver implements Resolver {
         } catch (UnknownHostException unknown) {
             return List.of();
         }
-    }
-
-    private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "webhook-resolver");
-        thread.setDaemon(true);
-        return thread;
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.notification.webhook;
 
+import health.countersign.notification.cursor.CursorCodec;
 import health.countersign.platform.Platform;
 import health.countersign.platform.access.AccessPlan;
 import health.countersign.platform.http.Problem;
@@ -47,9 +48,8 @@ public final class Webhooks {
         Guard guard = new Guard(access.resolver(), new AddressPolicy(settings.networks()));
         this.shared = new Shared(vertx, clock, settings, access.kafka().retention(), guard, notifications);
         this.kafka = access.kafka();
-        this.secret = Hmac.of(
-                access.key().reveal().getBytes(StandardCharsets.UTF_8),
-                "countersign/subscriptions/v1".getBytes(StandardCharsets.UTF_8));
+        this.secret = CursorCodec.derive(
+                access.key().reveal().getBytes(StandardCharsets.UTF_8), "countersign/subscriptions/v1");
     }
 
     /**

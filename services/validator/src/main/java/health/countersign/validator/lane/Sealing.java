@@ -171,7 +171,7 @@ final class Sealing {
                 invalid.isEmpty() ? Set.of(assembled.sealedBy().get(0)) : invalid;
         offenders.forEach(offender -> {
             parts.flight().drop(offender);
-            output.alarm("the ledger refused a seal; continuing without the one of " + offender);
+            output.alarm("the ledger refused a batch signature; continuing without the one of " + offender);
         });
     }
 

@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
@@ -102,16 +103,12 @@ public final class LaneStreams {
 
     /** Also where the process itself stood still for days: what it then has cannot be mended by reading on. */
     private void renew() {
-        vertx.executeBlocking(
-                () -> {
-                    if (isRunning() && !copy.renew()) {
-                        LOG.atWarn().log("the lanes lost contact with Kafka for too long; restarting them");
-                        current().ifPresent(LaneStreams::close);
-                        begin();
-                    }
-                    return null;
-                },
-                true);
+        inTurn(() -> {
+            if (isRunning() && !copy.renew()) {
+                LOG.atWarn().log("the lanes lost contact with Kafka for too long; restarting them");
+                restart();
+            }
+        });
     }
 
     /**
@@ -121,18 +118,17 @@ public final class LaneStreams {
     private synchronized void lost() {
         if (!beginningAnew) {
             beginningAnew = true;
-            vertx.setTimer(GATHER_LOSSES_MILLIS, due -> vertx.executeBlocking(this::beginAnew, true));
+            vertx.setTimer(GATHER_LOSSES_MILLIS, due -> inTurn(this::beginAnew));
         }
     }
 
-    private Void beginAnew() {
+    private void beginAnew() {
         LOG.atWarn().log("Kafka has lost the end of a log; restoring the lanes' state from what is left");
         synchronized (this) {
             beginningAnew = false;
         }
         current().ifPresent(LaneStreams::close);
         begin(false);
-        return null;
     }
 
     /** A thread that is replaced at once would be refused again at once, and the next, and the next. */
@@ -148,13 +144,16 @@ public final class LaneStreams {
     }
 
     private void beginAgain() {
-        vertx.executeBlocking(
-                () -> {
-                    current().ifPresent(LaneStreams::close);
-                    begin();
-                    return null;
-                },
-                true);
+        inTurn(this::restart);
+    }
+
+    private void restart() {
+        current().ifPresent(LaneStreams::close);
+        begin();
+    }
+
+    private void inTurn(Runnable work) {
+        vertx.executeBlocking(Executors.callable(work), true);
     }
 
     private synchronized Optional<KafkaStreams> current() {

@@ -2,8 +2,6 @@ package health.countersign.validator.stream;
 
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.operations.WallClock;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -15,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import org.apache.commons.io.function.Uncheck;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -69,7 +68,7 @@ final class LocalCopy {
             }
             boolean current = topic.isPresent() && fits(admin, topic.get(), read());
             if (!current) {
-                delete();
+                Uncheck.run(() -> Files.deleteIfExists(note));
             }
             return current;
         }
@@ -160,11 +159,7 @@ final class LocalCopy {
     }
 
     private Optional<String> read() {
-        try {
-            return Files.exists(note) ? Optional.of(Files.readString(note)) : Optional.empty();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Optional.of(note).filter(Files::exists).map(file -> Uncheck.get(() -> Files.readString(file)));
     }
 
     /** A renewal that is still under way writes nothing after this: the directory may be somebody else's by then. */
@@ -173,23 +168,9 @@ final class LocalCopy {
     }
 
     private synchronized void write(String text) {
-        if (released) {
-            return;
-        }
-        try {
+        if (!released) {
             Path next = note.resolveSibling(note.getFileName() + ".next");
-            Files.writeString(next, text);
-            Files.move(next, note, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private void delete() {
-        try {
-            Files.deleteIfExists(note);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            Uncheck.run(() -> Files.move(Files.writeString(next, text), note, StandardCopyOption.ATOMIC_MOVE));
         }
     }
 }

@@ -12,14 +12,8 @@ import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.KeyValueStore;
 
 /** A lane's table in its task's state store, as canonical JSON. */
-final class StoredTable implements Table {
+record StoredTable(KeyValueStore<String, byte[]> store) implements Table {
     private static final JsonLimits LIMITS = JsonLimits.ofBytes(4 * 1024 * 1024);
-
-    private final KeyValueStore<String, byte[]> store;
-
-    StoredTable(KeyValueStore<String, byte[]> store) {
-        this.store = store;
-    }
 
     @Override
     public Optional<Object> get(String key) {

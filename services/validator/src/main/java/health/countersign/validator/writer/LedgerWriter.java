@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -108,10 +109,7 @@ public final class LedgerWriter {
     private Future<Boolean> hearAnew(String group) {
         LOG.atWarn().log("the Kafka topics were created anew; reading the lanes again from their genesis");
         return reader.close()
-                .compose(v -> vertx.executeBlocking(() -> {
-                    truths.forget();
-                    return null;
-                }))
+                .compose(v -> vertx.executeBlocking(Executors.callable(truths::forget)))
                 .compose(v -> hear(group));
     }
 
@@ -254,10 +252,7 @@ public final class LedgerWriter {
         return Future.join(left, read)
                 .<Void>mapEmpty()
                 .eventually(() -> asking)
-                .eventually(() -> vertx.executeBlocking(() -> {
-                    truths.close();
-                    return null;
-                }))
+                .eventually(() -> vertx.executeBlocking(Executors.callable(truths::close)))
                 .onFailure(
                         failure -> LOG.atWarn().setCause(failure).log("the ledger writer failed to shut down cleanly"));
     }

@@ -94,7 +94,7 @@ final class VerifiedLane {
                             verdict.violation()
                                     .map(violation -> violation.code())
                                     .orElse("some of its changes"))
-                    .log("a committed transaction failed verification, although members sealed it");
+                    .log("a committed transaction failed verification, although members signed it");
         }
         advanced(
                 tx,

@@ -50,7 +50,7 @@ final class ConsortiumStatusCommand extends ServiceCommand {
                 .forEach((section, terms) -> console.line(Terms.section(document, section, terms)));
         console.line("");
         Terms.partners(document).forEach(console::line);
-        console.line("\nBatches are sealed by " + document.sealPolicy().text());
+        console.line("\nBatches are signed by " + document.sealPolicy().text());
         List<AmendmentFile> pending = service.pending(history, status);
         pending.forEach(file -> show(console, file));
         if (!status.json().getBoolean("amendable")) {

@@ -33,7 +33,7 @@ final class TermsOptions {
     @Option(
             names = "--seal",
             paramLabel = "POLICY",
-            description = "Who must seal a batch. Default: as before; a majority of all follows the members, "
+            description = "Who must sign a batch. Default: as before; a majority of all follows the members, "
                     + "and becomes one of five when they are more than 32.")
     private String seal;
 

@@ -36,9 +36,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "unlock",
         description = {
-            "Seals an agreed amendment with your recovery key, if too many seal keys are lost.",
-            "Enough members to satisfy the seal policy run this at the same time. It seals lane 0, waits until that "
-                    + "has the amendment, and then seals the other lanes. It seals nothing else."
+            "Signs the batches of an amendment with your recovery key, if too many seal keys are lost.",
+            "Enough members to satisfy the seal policy run this at the same time. It signs lane 0, waits until that "
+                    + "has the amendment, and then signs the other lanes. It signs nothing else."
         },
         footer = {
             "  countersign consortium unlock --dir data --offline /media/stick \\",
@@ -46,10 +46,10 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:All lanes have the amendment.",
-            "1:Nothing was sealed: the fingerprint is missing, or no such amendment is agreed.",
+            "1:Nothing was signed: the fingerprint is missing, or no such amendment is agreed.",
             "2:Invalid usage, or the recovery key is not there.",
             "3:Cannot reach the service.",
-            "4:Some lanes still wait for the seals of others."
+            "4:Some lanes still wait for the signatures of others."
         })
 final class UnlockCommand extends FoundingStep {
     private static final String EPOCHS = "/v1/consortium/epochs";
@@ -61,7 +61,7 @@ final class UnlockCommand extends FoundingStep {
     @Option(
             names = "--fingerprint",
             paramLabel = "HASH",
-            description = "Fingerprint of the amendment. Without it, nothing is sealed.")
+            description = "Fingerprint of the amendment. Without it, nothing is signed.")
     private String fingerprint;
 
     @Mixin
@@ -70,7 +70,7 @@ final class UnlockCommand extends FoundingStep {
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description = "How long to wait for the seals of the others (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for the others (default: ${DEFAULT-VALUE}).")
     private int seconds = 600;
 
     private final Set<Digest> sealed = new HashSet<>();
@@ -87,12 +87,12 @@ final class UnlockCommand extends FoundingStep {
         AmendmentFile chosen = agreed.stream()
                 .filter(file -> file.fingerprint().equalsIgnoreCase(fingerprint))
                 .findFirst()
-                .orElseThrow(() -> CommandFailure.no("not sealed: no agreed amendment has this fingerprint"));
+                .orElseThrow(() -> CommandFailure.no("not signed: no agreed amendment has this fingerprint"));
         OfflineKeys keys = offline.keys(caller.directory().files(), caller.organization());
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (!round(console, service, keys, chosen)) {
             if (System.nanoTime() - end > 0) {
-                console.line("some lanes still wait for the seals of others: run this again together with them");
+                console.line("some lanes still wait for the signatures of others: run this again together with them");
                 return Exit.NOT_YET;
             }
             Blocking.run(vertx -> vertx.timer(LOOK_MILLIS));
@@ -122,13 +122,13 @@ final class UnlockCommand extends FoundingStep {
                 .toList();
         for (AmendmentFile file : waiting) {
             new AmendmentText(file).changes().forEach(console::line);
-            console.line("not sealed yet. To seal it:");
+            console.line("not signed yet. To sign it:");
             console.line("  "
                     + offline.in(caller.in(ShellLine.of("consortium", "unlock")))
                             .and("--fingerprint", file.fingerprint()));
         }
         if (waiting.isEmpty()) {
-            console.line("no agreed amendment waits for seals");
+            console.line("no agreed amendment waits for batch signatures");
         }
     }
 
@@ -138,7 +138,7 @@ final class UnlockCommand extends FoundingStep {
         History history = service.history();
         boolean decided = history.has(file.amendment());
         if (!decided && history.latest().version() >= file.amendment().version()) {
-            throw CommandFailure.no("not sealed: lane 0 has entered another amendment");
+            throw CommandFailure.no("not signed: lane 0 has entered another amendment");
         }
         int count = Math.min(lanes.size(), decided ? file.before().document().lanes() : 1);
         for (int lane = 0; lane < count; lane++) {
@@ -164,7 +164,7 @@ final class UnlockCommand extends FoundingStep {
                 || !(reply.problem().retryable() || reply.problem().code().equals("draft-outdated"))) {
             CallerOptions.done(reply);
             sealed.add(position.message());
-            console.line("sealed lane " + position.lane());
+            console.line("signed lane " + position.lane());
         }
     }
 

@@ -83,12 +83,14 @@ public record StatusText(JsonObject status) {
                     .formatted(
                             count(each.getLong("changes"), "change"),
                             each.getString("section"),
-                            awaited.isEmpty() ? "seals and the ledger" : names(awaited),
+                            awaited.isEmpty() ? "batch signatures and the ledger" : names(awaited),
                             span(now() - each.getLong("since"))));
         }
         for (JsonObject each : list("pending")) {
             lines.add("  an amendment, for "
-                    + (each.getBoolean("counts") ? "seals and the ledger" : names(each.getJsonArray("missing"))));
+                    + (each.getBoolean("counts")
+                            ? "batch signatures and the ledger"
+                            : names(each.getJsonArray("missing"))));
         }
         return lines.isEmpty() ? List.of("  nothing") : lines;
     }

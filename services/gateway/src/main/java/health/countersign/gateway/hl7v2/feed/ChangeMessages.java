@@ -8,7 +8,6 @@ import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.hl7v2.wire.SegmentText;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,17 +52,10 @@ record ChangeMessages(FhirServer fhir, FeedSettings settings) {
             Set<String> reported = versions.stream()
                     .flatMap(version -> results(version).stream())
                     .collect(Collectors.toSet());
-            List<Buffer> messages = new ArrayList<>();
-            Future<Void> done = Future.succeededFuture();
-            for (ObjectNode version : versions.stream()
+            List<ObjectNode> own = versions.stream()
                     .filter(version -> !reported.contains(path(version)))
-                    .toList()) {
-                done = done.compose(before -> message(change, version)).map(message -> {
-                    message.ifPresent(messages::add);
-                    return null;
-                });
-            }
-            return done.map(messages);
+                    .toList();
+            return InTurn.each(own, version -> message(change, version)).map(ChangeMessages::present);
         });
     }
 
@@ -139,17 +131,14 @@ record ChangeMessages(FhirServer fhir, FeedSettings settings) {
 
     /** One after the other; what is not there is left out. */
     private Future<List<ObjectNode>> all(List<String> paths) {
-        List<ObjectNode> found = new ArrayList<>();
-        Future<Void> done = Future.succeededFuture();
-        for (String path : paths.stream()
+        List<String> local = paths.stream()
                 .filter(path -> path.matches("\\w+/[\\w.-]+(/_history/\\w+)?"))
-                .toList()) {
-            done = done.compose(before -> fhir.read(path)).map(resource -> {
-                resource.ifPresent(found::add);
-                return null;
-            });
-        }
-        return done.map(found);
+                .toList();
+        return InTurn.each(local, fhir::read).map(ChangeMessages::present);
+    }
+
+    private static <T> List<T> present(List<Optional<T>> all) {
+        return all.stream().flatMap(Optional::stream).toList();
     }
 
     private static String path(JsonNode resource) {

@@ -8,7 +8,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.parsetools.RecordParser;
@@ -55,11 +54,9 @@ final class Commits {
                         .setAbsoluteURI(address + URLEncoder.encode(cursor, UTF_8))
                         .setIdleTimeout(SILENCE_MILLIS)
                         .putHeader("authorization", "Bearer " + token)))
-                .compose(request -> request.send().compose(this::read).onComplete(done -> end(request)));
-    }
-
-    private static void end(HttpClientRequest request) {
-        request.connection().close();
+                .compose(request -> request.send()
+                        .compose(this::read)
+                        .onComplete(done -> request.connection().close()));
     }
 
     private Future<List<Event>> read(HttpClientResponse response) {

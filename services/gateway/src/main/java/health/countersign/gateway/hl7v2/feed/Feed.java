@@ -14,12 +14,11 @@ import health.countersign.platform.auth.OutboundTokens;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.function.Uncheck;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,12 +115,10 @@ public final class Feed {
     }
 
     private Future<Void> queue(List<Event> events) {
-        Future<Void> done = Future.succeededFuture();
-        for (Event event : events) {
-            done = done.compose(before -> queue(event))
-                    .compose(queued -> around.journal().note(note, event.cursor()));
-        }
-        return done;
+        return InTurn.each(
+                        events,
+                        event -> queue(event).compose(queued -> around.journal().note(note, event.cursor())))
+                .mapEmpty();
     }
 
     private Future<Void> queue(Event event) {
@@ -130,8 +127,9 @@ public final class Feed {
                     .addKeyValue("feed", receiver.name())
                     .log("changes are left out: the event log no longer has them");
         }
-        JsonNode data =
-                event.kind().equals("notification") ? json(event.data()).path("data") : MissingNode.getInstance();
+        JsonNode data = event.kind().equals("notification")
+                ? Uncheck.get(() -> FhirServer.JSON.readTree(event.data())).path("data")
+                : MissingNode.getInstance();
         if (!data.has("change")
                 || data.path("author").asText().equals(around.self().value())) {
             return Future.succeededFuture();
@@ -148,12 +146,8 @@ public final class Feed {
 
     private Future<Void> keep(List<Buffer> all) {
         tries = 0;
-        Future<Void> done = Future.succeededFuture();
-        for (Buffer message : all) {
-            done = done.compose(before -> around.intake().accept(receiver, message))
-                    .mapEmpty();
-        }
-        return done;
+        return InTurn.each(all, message -> around.intake().accept(receiver, message))
+                .mapEmpty();
     }
 
     /**
@@ -173,13 +167,5 @@ public final class Feed {
                     .log("a change is left out: the service does not show it");
             return Future.succeededFuture();
         });
-    }
-
-    private static JsonNode json(String text) {
-        try {
-            return FhirServer.JSON.readTree(text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

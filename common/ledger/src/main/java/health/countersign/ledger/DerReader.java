@@ -1,12 +1,17 @@
 package health.countersign.ledger;
 
+import health.countersign.domain.Signature;
+import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
 
 /**
- * Walks the DER of a fulfillment before anybody decodes it: only the tags that we lock with, shortest lengths, nothing
+ * Reads the DER of a fulfillment: only the tags that we lock with, shortest lengths, nothing
  * left over, and our limits on depth and leaves before it goes deeper.
  */
-final class DerShape {
+final class DerReader {
     private static final int KEY = 0xA4;
     private static final int THRESHOLD = 0xA2;
     private static final int FIRST = 0x80;
@@ -22,49 +27,54 @@ final class DerShape {
     private int at;
     private int leaves;
 
-    private DerShape(byte[] der) {
+    private DerReader(byte[] der) {
         this.der = der;
     }
 
-    /** Passes over a fulfillment, or throws {@link MalformedFulfillmentException}. */
-    static void check(byte[] der) {
+    /** Throws {@link MalformedFulfillmentException}, or what the parts of a fulfillment throw. */
+    static Fulfillment read(byte[] der) {
         if (der.length > Fulfillment.MAX_BYTES) {
             throw new MalformedFulfillmentException(
                     "a fulfillment of more than %d bytes".formatted(Fulfillment.MAX_BYTES));
         }
-        DerShape shape = new DerShape(der);
-        shape.fulfillment(der.length, 0);
-        shape.end(der.length);
+        DerReader reader = new DerReader(der);
+        Fulfillment fulfillment = reader.fulfillment(der.length, 0);
+        reader.end(der.length);
+        return fulfillment;
     }
 
-    private void fulfillment(int limit, int depth) {
+    private Fulfillment fulfillment(int limit, int depth) {
         int tag = tag(limit);
         int end = length(limit);
-        if (tag == KEY) {
-            leaf();
-            octets(FIRST, end, 32);
-            octets(SECOND, end, 64);
-        } else if (tag == THRESHOLD) {
-            enter(depth + 1);
-            int fulfillments = open(FIRST_SET, end);
-            while (at < fulfillments) {
-                fulfillment(fulfillments, depth + 1);
-            }
-            int conditions = open(SECOND_SET, end);
-            while (at < conditions) {
-                condition(conditions);
-            }
-        } else {
-            throw new MalformedFulfillmentException("a fulfillment of another type");
-        }
+        require(tag == KEY || tag == THRESHOLD, "a fulfillment of another type");
+        Fulfillment fulfillment = tag == KEY ? signed(end) : threshold(end, depth + 1);
         end(end);
+        return fulfillment;
     }
 
-    private void condition(int limit) {
+    private Fulfillment signed(int end) {
+        leaf();
+        return new Fulfillment.Signed(Base58.encode(octets(FIRST, end, 32)), Signature.of(octets(SECOND, end, 64)));
+    }
+
+    private Fulfillment threshold(int end, int depth) {
+        require(depth <= Condition.MAX_DEPTH, "thresholds deeper than " + Condition.MAX_DEPTH);
+        List<Fulfillment> fulfilled = new ArrayList<>();
+        for (int until = open(FIRST_SET, end); at < until; ) {
+            fulfilled.add(fulfillment(until, depth));
+        }
+        List<Fingerprint> others = new ArrayList<>();
+        for (int until = open(SECOND_SET, end); at < until; ) {
+            others.add(condition(until));
+        }
+        return new Fulfillment.Threshold(fulfilled, others);
+    }
+
+    private Fingerprint condition(int limit) {
         leaf();
         int tag = tag(limit);
         int end = length(limit);
-        octets(FIRST, end, 32);
+        String hash = HexFormat.of().formatHex(octets(FIRST, end, 32));
         byte[] cost = value(SECOND, end);
         if (tag == KEY) {
             require(Arrays.equals(cost, KEY_COST), "a key of another cost");
@@ -79,15 +89,12 @@ final class DerShape {
             throw new MalformedFulfillmentException("a condition of another type");
         }
         end(end);
-    }
-
-    private void enter(int depth) {
-        require(depth <= Condition.MAX_DEPTH, "thresholds deeper than %d".formatted(Condition.MAX_DEPTH));
+        return new Fingerprint(tag == THRESHOLD, hash, new BigInteger(cost).longValueExact());
     }
 
     private void leaf() {
         leaves++;
-        require(leaves <= Condition.MAX_LEAVES, "more than %d leaves".formatted(Condition.MAX_LEAVES));
+        require(leaves <= Condition.MAX_LEAVES, "more than " + Condition.MAX_LEAVES + " leaves");
     }
 
     private int open(int tag, int limit) {
@@ -95,8 +102,10 @@ final class DerShape {
         return length(limit);
     }
 
-    private void octets(int tag, int limit, int length) {
-        require(value(tag, limit).length == length, "a value of another length than %d".formatted(length));
+    private byte[] octets(int tag, int limit, int length) {
+        byte[] value = value(tag, limit);
+        require(value.length == length, "a value of another length than " + length);
+        return value;
     }
 
     private byte[] value(int tag, int limit) {

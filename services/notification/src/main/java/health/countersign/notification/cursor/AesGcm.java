@@ -1,0 +1,55 @@
+package health.countersign.notification.cursor;
+
+import health.countersign.domain.Bytes;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Optional;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/** AES-GCM under a key of 32 bytes: a random nonce of 12 bytes, then the ciphertext with its tag. */
+public final class AesGcm {
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BITS = 128;
+
+    private final SecretKeySpec key;
+
+    public AesGcm(byte[] key) {
+        this.key = new SecretKeySpec(key, "AES");
+    }
+
+    /** The place is authenticated, not kept: the result counts nowhere else. */
+    public byte[] encrypt(JsonObject value, String place) {
+        byte[] nonce = Bytes.random(NONCE_BYTES).array();
+        try {
+            byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, nonce, place)
+                    .doFinal(value.toBuffer().getBytes());
+            return Buffer.buffer(nonce).appendBytes(encrypted).getBytes();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has AES-GCM", e);
+        }
+    }
+
+    /** Empty unless it was encrypted with this key for this place. */
+    public Optional<JsonObject> decrypt(byte[] all, String place) {
+        if (all.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
+            return Optional.empty();
+        }
+        try {
+            byte[] plain = cipher(Cipher.DECRYPT_MODE, all, place).doFinal(all, NONCE_BYTES, all.length - NONCE_BYTES);
+            return Optional.of(new JsonObject(Buffer.buffer(plain)));
+        } catch (GeneralSecurityException notOurs) {
+            return Optional.empty();
+        }
+    }
+
+    private Cipher cipher(int mode, byte[] nonce, String place) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
+        cipher.updateAAD(place.getBytes(StandardCharsets.UTF_8));
+        return cipher;
+    }
+}
