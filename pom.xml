@@ -59,6 +59,8 @@
     <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
     <!-- JVMs for a module's integration tests; two where others wait for the module. -->
     <it.forks>1</it.forks>
+    <!-- The integration tests of every build; the profile "campaigns" has all. -->
+    <it.names>**/MemberIT, **/EventsIT</it.names>
     <!-- JUnit's tags that are left out: a campaign takes long or wants real parts, see the profile "campaigns". -->
     <tests.excluded>campaign</tests.excluded>
     <!-- Jazzer's bug detectors: they rewrite all classes of the JVM, which takes ten seconds in each module. -->
@@ -787,8 +789,6 @@
               <arg>1000</arg>
               <arg>--should-stop=ifError=FLOW</arg>
             </compilerArgs>
-            <!-- As a plugin of javac, Error Prone would be loaded and warmed up anew for each folder of sources. -->
-            <compilerId>javac-with-errorprone</compilerId>
           </configuration>
           <dependencies>
             <dependency>
@@ -828,6 +828,9 @@
             <properties>
               <configurationParameters>${junit.parameters}</configurationParameters>
             </properties>
+            <includes>
+              <include>${it.names}</include>
+            </includes>
             <forkCount>${it.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
@@ -1008,7 +1011,7 @@
   <profiles>
     <profile>
       <!--
-        For the inner loop: no formatter, no Checkstyle, no Error Prone.
+        For the inner loop: no formatter, no Checkstyle, no warnings.
         It has an output directory of its own, so that a full build never takes its classes for checked ones.
       -->
       <id>quick</id>
@@ -1035,7 +1038,7 @@
       </build>
     </profile>
     <profile>
-      <!-- All tests, as CI runs them. -->
+      <!-- Error Prone and all tests, as CI runs them. -->
       <id>campaigns</id>
       <activation>
         <property>
@@ -1043,8 +1046,11 @@
         </property>
       </activation>
       <properties>
+        <it.names>**/*IT</it.names>
         <tests.excluded/>
         <jazzer.hooks>true</jazzer.hooks>
+        <!-- As a plugin of javac, Error Prone would be loaded and warmed up anew for each folder of sources. -->
+        <maven.compiler.compilerId>javac-with-errorprone</maven.compiler.compilerId>
       </properties>
     </profile>
     <profile>

@@ -16,6 +16,8 @@
   <properties>
     <!-- They run in infra/integration: whoever needs this module does not wait for them. -->
     <skipITs>true</skipITs>
+    <!-- JVMs for the tests: little else is left to do while this module is built. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import health.countersign.member.store.engine.Durability;
 import health.countersign.member.store.engine.StoreSettings;
+import health.countersign.processes.LongCampaign;
 import health.countersign.processes.RealPart;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.client.HttpResponse;
@@ -17,12 +18,11 @@ import java.util.Collections;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service that goes on without a part that is away, and a real Prometheus that notices. */
-@Tag("campaign")
+@LongCampaign
 class AlertsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 

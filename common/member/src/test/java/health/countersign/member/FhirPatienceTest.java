@@ -49,10 +49,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An hour passes while a change is signed, and the log does not answer: whoever sent it has an answer at once. */
+@Tag("campaign")
 class FhirPatienceTest {
     private static final String ISSUER = "https://localhost/issuer";
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");

@@ -3,17 +3,17 @@ package health.countersign.member;
 import static health.countersign.member.Laptop.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.processes.LongCampaign;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import java.util.UUID;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A patient must be treated also while no broker is there. */
-@Tag("campaign")
+@LongCampaign
 class KafkaAwayIT extends Ward {
     @Test
     void aServiceThatStartsWithoutKafkaAnswersFromItsViewAndSaysThatItMayBeOld() throws Exception {

@@ -5,11 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.json.JsonObject;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ledger and read models are there, and Kafka was set up anew. */
-@Tag("campaign")
 class LostKafkaIT extends Ward {
     @Test
     void whatWasOpenIsSentAgainAndCommitted() throws Exception {

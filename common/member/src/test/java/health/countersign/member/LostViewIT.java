@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.log.Topic;
+import health.countersign.processes.LongCampaign;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,12 +14,11 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.sqlite.SQLiteDataSource;
 
 /** Kafka and one organization's read model are gone; the ledger and the other organizations are there. */
-@Tag("campaign")
+@LongCampaign
 class LostViewIT extends Ward {
     private static final OrganizationId LOST = new OrganizationId("hospital-b");
 

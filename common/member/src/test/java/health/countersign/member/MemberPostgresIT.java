@@ -8,6 +8,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.store.engine.StoreSettings;
 import health.countersign.member.store.proposal.Outbox;
+import health.countersign.processes.LongCampaign;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,11 +18,10 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same with every read model on PostgreSQL, and what happens when that is away. */
-@Tag("campaign")
+@LongCampaign
 class MemberPostgresIT extends MemberIT {
     private static final String COPY = """
         SET ROLE maker;

@@ -2,19 +2,22 @@ package health.countersign.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.onlyHaveDependenciesWhere;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.Map.entry;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import io.vertx.core.AbstractVerticle;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
@@ -23,8 +26,8 @@ import java.util.stream.Stream;
 /** What must hold between the modules, each rule with its reason. */
 final class Rules {
     private static final String HOME = "health.countersign.";
-    private static final Set<String> COMMON = Set.of("domain", "json", "fhir", "platform", "ledger");
 
+    private static final String COMMON = "domain json fhir platform ledger";
     /** Modules of {@code infra}, and packages of {@code infra/lab} that are named after the program. */
     private static final String[] LABORATORY = {
         "processes",
@@ -41,7 +44,27 @@ final class Rules {
         "app.load"
     };
 
-    static final ArchRule ARROWS = arrows();
+    /** Which other modules each may use. */
+    private static final Map<String, String> USES = Map.ofEntries(
+            entry("domain", ""),
+            entry("json", ""),
+            entry("fhir", ""),
+            entry("hapi", "fhir"),
+            entry("ledger", "domain json"),
+            entry("platform", "domain json"),
+            entry("member", COMMON + " hapi"),
+            entry("medical", COMMON + " member"),
+            entry("billing", COMMON + " member"),
+            entry("insurance", COMMON + " member"),
+            entry("validator", COMMON),
+            entry("notification", COMMON),
+            entry("gateway", "domain json fhir platform"),
+            entry("embedded", "domain json ledger"),
+            entry("kafka", "domain json platform"));
+
+    static final ArchRule ARROWS = classes()
+            .should(onlyHaveDependenciesWhere(describe("the module may use the other", Rules::mayUse)))
+            .because("services meet only in the log, and one who reads a module must not have to read its users");
 
     static final ArchRule PRODUCT_STANDS_ALONE = noClasses()
             .that(areOutside(LABORATORY))
@@ -175,54 +198,18 @@ final class Rules {
         return Arrays.stream(LABORATORY).map(module -> HOME + module);
     }
 
-    private static LayeredArchitecture modules() {
-        LayeredArchitecture layers = layeredArchitecture().consideringOnlyDependenciesInLayers();
-        for (String module :
-                Set.of("domain", "json", "fhir", "hapi", "ledger", "platform", "member", "medical", "gateway")) {
-            layers = layers.optionalLayer(module).definedBy(in(module));
-        }
-        for (String module :
-                Set.of("billing", "insurance", "validator", "notification", "embedded", "kafka", "app", "faults")) {
-            layers = layers.optionalLayer(module).definedBy(in(module));
-        }
-        return layers;
+    private static boolean mayUse(Dependency dependency) {
+        String from = module(dependency.getOriginClass());
+        String to = module(dependency.getTargetClass());
+        boolean judged = USES.containsKey(from) && (USES.containsKey(to) || to.equals("app") || to.equals("faults"));
+        return !judged
+                || from.equals(to)
+                || List.of(USES.get(from).split(" ", -1)).contains(to);
     }
 
-    private static ArchRule arrows() {
-        String[] common = COMMON.toArray(String[]::new);
-        String[] member = {"domain", "json", "fhir", "platform", "ledger", "member"};
-        return modules()
-                .whereLayer("domain")
-                .mayNotAccessAnyLayer()
-                .whereLayer("json")
-                .mayNotAccessAnyLayer()
-                .whereLayer("fhir")
-                .mayNotAccessAnyLayer()
-                .whereLayer("hapi")
-                .mayOnlyAccessLayers("fhir")
-                .whereLayer("ledger")
-                .mayOnlyAccessLayers("domain", "json")
-                .whereLayer("platform")
-                .mayOnlyAccessLayers("domain", "json")
-                .whereLayer("member")
-                .mayOnlyAccessLayers("domain", "json", "fhir", "hapi", "platform", "ledger")
-                .whereLayer("medical")
-                .mayOnlyAccessLayers(member)
-                .whereLayer("billing")
-                .mayOnlyAccessLayers(member)
-                .whereLayer("insurance")
-                .mayOnlyAccessLayers(member)
-                .whereLayer("validator")
-                .mayOnlyAccessLayers(common)
-                .whereLayer("notification")
-                .mayOnlyAccessLayers(common)
-                .whereLayer("gateway")
-                .mayOnlyAccessLayers("domain", "json", "fhir", "platform")
-                .whereLayer("embedded")
-                .mayOnlyAccessLayers("domain", "json", "ledger")
-                .whereLayer("kafka")
-                .mayOnlyAccessLayers("domain", "json", "platform")
-                .because("services meet only in the log, and one who reads a module must not have to read its users");
+    private static String module(JavaClass type) {
+        String name = type.getPackageName();
+        return name.startsWith(HOME) ? name.substring(HOME.length()).split("\\.", 2)[0] : "";
     }
 
     /** Types of the two package patterns are used in these modules only. */
@@ -272,10 +259,6 @@ final class Rules {
                 "are no main", type -> !type.getSimpleName().endsWith("Main") && !ofMains.contains(type.getName()));
     }
 
-    /**
-     * A rebalance listener must have ended its work when it returns: that is how Kafka asks. The lanes' copy is looked
-     * at by a worker, before Kafka's threads start.
-     */
     /** All but what runs on Kafka's thread, and the database, which no event loop asks. */
     private static DescribedPredicate<JavaClass> mustNotBlock() {
         Set<String> blocking = Set.of(

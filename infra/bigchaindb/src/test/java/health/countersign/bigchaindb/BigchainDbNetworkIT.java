@@ -3,6 +3,7 @@ package health.countersign.bigchaindb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.processes.Command;
+import health.countersign.processes.LongCampaign;
 import health.countersign.processes.OwnProcess;
 import health.countersign.processes.RealPart;
 import java.nio.file.Path;
@@ -10,12 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A network is started, found again, stopped and started once more. */
-@Tag("campaign")
+@LongCampaign
 class BigchainDbNetworkIT {
     @TempDir
     Path directory;

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The node in the JVM, by the measure of the real ones. */
+@Tag("campaign")
 class EmbeddedNodeTest extends LedgerNodeContract {
     @TempDir
     static Path directory;

@@ -19,14 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One real node, which the official driver can speak to as well. */
-@Tag("campaign")
 class RealNodeIT extends LedgerNodeContract {
     private static final Pattern EMPTY = Pattern.compile("\"num_txs\": *\"0\"");
 

@@ -47,7 +47,6 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,7 +54,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What brokers let each part do: exactly what the list says. */
 @ExtendWith(ThreeBrokers.class)
-@Tag("campaign")
 class AccessIT {
     private static final Duration POLL = Duration.ofSeconds(10);
 

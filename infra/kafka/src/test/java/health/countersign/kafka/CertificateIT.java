@@ -15,6 +15,7 @@ import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.Topics;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
+import health.countersign.processes.LongCampaign;
 import health.countersign.validator.Members;
 import health.countersign.validator.stream.LaneStreams;
 import health.countersign.validator.stream.StreamsSettings;
@@ -28,14 +29,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who is let in: who shows a certificate of the right authority that is valid now. */
 @ExtendWith(ThreeBrokers.class)
-@Tag("campaign")
+@LongCampaign
 class CertificateIT {
     private static final Principal CLINIC = new Principal(Members.CLINIC.value(), Part.MEMBER);
 

@@ -3,6 +3,7 @@ package health.countersign.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import health.countersign.processes.LongCampaign;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,14 +20,13 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A transaction that its coordinator forgot: nobody ends it but an operator. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("campaign")
+@LongCampaign
 class HangingTransactionIT {
     private static final String HANGING = "hanging";
     private static final String BUSY = "busy";

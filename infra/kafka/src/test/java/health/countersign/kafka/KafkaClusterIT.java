@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Raising a cluster, finding it again and ending it. */
-@Tag("campaign")
 class KafkaClusterIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

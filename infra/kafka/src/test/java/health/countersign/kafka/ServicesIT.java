@@ -47,13 +47,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import org.apache.kafka.streams.Topology;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The services' own code, each part with exactly the rights of the list: a change from its proposal to final bytes. */
-@Tag("campaign")
 @ExtendWith(ThreeBrokers.class)
 class ServicesIT {
     private final Members members = new Members(ThreeBrokers.LANES);

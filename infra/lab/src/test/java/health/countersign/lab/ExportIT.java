@@ -26,13 +26,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** A pack of a real card, judged when everything that made it is gone. */
-@Tag("campaign")
 class ExportIT {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
 

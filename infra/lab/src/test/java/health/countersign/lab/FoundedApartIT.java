@@ -31,12 +31,10 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The steps of docs/founding.md, by two organizations whose programs are processes of their own. */
-@Tag("campaign")
 class FoundedApartIT {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 

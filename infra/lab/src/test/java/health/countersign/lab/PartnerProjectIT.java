@@ -12,13 +12,13 @@ import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.app.laptop.LaptopSettings;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.keys.Agreement;
+import health.countersign.processes.LongCampaign;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example in the client's README, built by Maven outside of this repository, speaks to a consortium that runs. */
-@Tag("campaign")
+@LongCampaign
 class PartnerProjectIT {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
 

@@ -28,12 +28,10 @@ import java.util.List;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A pack of four real validators' chain, judged when they and all that they kept are gone. */
-@Tag("campaign")
 class ProvenPackIT {
     /** Where the pack is copied to, for tests that need no validators. */
     private static final String RECORD = "countersign.record";

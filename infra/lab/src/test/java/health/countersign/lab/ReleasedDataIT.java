@@ -33,13 +33,11 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The directory in which a released version ran a consortium of one machine, opened by this one. */
-@Tag("campaign")
 class ReleasedDataIT {
     private static final String FOLDER = "shared/releases";
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");

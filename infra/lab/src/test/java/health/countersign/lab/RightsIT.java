@@ -21,6 +21,7 @@ import health.countersign.platform.access.AccessPlan;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topic;
+import health.countersign.processes.LongCampaign;
 import health.countersign.validator.stream.StreamsSettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
@@ -44,13 +45,12 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code topics create --rights} on a broker that asks for certificates, while one joins and one is expelled. */
-@Tag("campaign")
+@LongCampaign
 class RightsIT {
     private static final OrganizationId HOSPICE = new OrganizationId("hospice");
     private static final Duration PATIENCE = Duration.ofMinutes(1);

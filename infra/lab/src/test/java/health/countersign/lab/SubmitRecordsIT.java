@@ -10,6 +10,7 @@ import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.Shell.Said;
+import health.countersign.processes.LongCampaign;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Ordinary records, sent to a consortium that runs, over HTTP and as a person at a shell does it. */
+@LongCampaign
 class SubmitRecordsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Pattern REASON = Pattern.compile("\"code\":\"([a-z-]+)\"");

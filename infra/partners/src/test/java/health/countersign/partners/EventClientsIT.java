@@ -3,13 +3,13 @@ package health.countersign.partners;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.platform.Program;
-import org.junit.jupiter.api.Tag;
+import health.countersign.processes.LongCampaign;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The official libraries of CloudEvents, Standard Webhooks and AsyncAPI judge what a real change makes us send. */
-@Tag("campaign")
 @ExtendWith(Partners.class)
+@LongCampaign
 class EventClientsIT {
     private static final String ORGANIZATION = "clinic";
 

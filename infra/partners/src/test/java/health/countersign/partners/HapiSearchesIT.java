@@ -14,7 +14,6 @@ import org.hl7.fhir.r4.model.Provenance;
 import org.hl7.fhir.r4.model.Provenance.ProvenanceAgentComponent;
 import org.hl7.fhir.r4.model.Resource;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** HAPI's client searches what a batch of its own has made. */
 @ExtendWith(Partners.class)
 @TestInstance(Lifecycle.PER_CLASS)
-@Tag("campaign")
 class HapiSearchesIT {
     private static final int MEASURED = 40;
 

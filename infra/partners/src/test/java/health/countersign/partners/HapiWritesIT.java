@@ -27,13 +27,11 @@ import org.hl7.fhir.r4.model.Observation;
 import org.hl7.fhir.r4.model.Patient;
 import org.hl7.fhir.r4.model.Quantity;
 import org.hl7.fhir.r4.model.Reference;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** HAPI's client creates and corrects. */
 @ExtendWith(Partners.class)
-@Tag("campaign")
 class HapiWritesIT {
     private static final int AT_ONCE = 20;
 

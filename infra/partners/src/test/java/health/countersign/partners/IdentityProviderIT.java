@@ -19,13 +19,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.hl7.fhir.r4.model.Patient;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tokens of an identity provider that nobody here wrote: RS256, an hour long. */
-@Tag("campaign")
 @ExtendWith(Partners.class)
 class IdentityProviderIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whole records of patients, sent to three organizations as they are, come back from a fourth. */
 @ExtendWith(Partners.class)
 @TestInstance(Lifecycle.PER_CLASS)
-@Tag("campaign")
 class SampleRecordsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

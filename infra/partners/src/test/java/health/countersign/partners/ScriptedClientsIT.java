@@ -2,8 +2,8 @@ package health.countersign.partners;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.processes.LongCampaign;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -11,9 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients in JavaScript and Python, each in a script that says what it expects. */
-@Tag("campaign")
 @ExtendWith(Partners.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@LongCampaign
 class ScriptedClientsIT {
     private static final String ORGANIZATION = "clinic";
 

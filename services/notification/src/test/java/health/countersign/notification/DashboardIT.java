@@ -23,12 +23,10 @@ import java.util.Set;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Opens the dashboard in a real browser, if this machine has a Chromium. */
-@Tag("campaign")
 class DashboardIT {
     private static final int WIDTH = 1440;
     private static final double PATIENCE_MILLIS = 30_000;

@@ -20,11 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("campaign")
 class HardTimesIT {
     private static final StreamSettings IMPATIENT =
             Settings.of(StreamSettings.class, Map.of("heartbeat", "2m", "slow", "1s"));

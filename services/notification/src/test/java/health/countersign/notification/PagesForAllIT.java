@@ -14,13 +14,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whether people can use the service's pages who see little, or have no mouse, or a phone. */
-@Tag("campaign")
 class PagesForAllIT {
     private static final double PATIENCE_MILLIS = 60_000;
 

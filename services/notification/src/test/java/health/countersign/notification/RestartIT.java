@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.platform.log.Topic;
+import health.countersign.processes.LongCampaign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A new process reads what the latest notifications need, and older ones when somebody asks for them. */
+@LongCampaign
 class RestartIT {
     /** Of a change that two organizations approve: submitted, approved twice, decided, sealed, committed. */
     private static final int STEPS = 6;

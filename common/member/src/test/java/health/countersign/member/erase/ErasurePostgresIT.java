@@ -16,12 +16,10 @@ import health.countersign.member.store.engine.StoreSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The statements of consents and erasures hold on PostgreSQL, with the rights of a service. */
-@Tag("campaign")
 class ErasurePostgresIT {
 
     @Test

@@ -16,10 +16,12 @@ import java.util.Random;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A hospital sends whole records every night for a week: only what changed is signed, as the next version. */
+@Tag("campaign")
 class NightlyExportTest {
     private static final Path PATIENTS = Path.of("../../infra/lab/src/main/resources/patients");
     private static final String HOSPITAL = "hospital-a";

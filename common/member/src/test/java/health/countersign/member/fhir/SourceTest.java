@@ -17,12 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which entry, and which person, a resource is of another system: an id alone proves nothing. */
+@Tag("campaign")
 class SourceTest extends Exports {
     @Test
     void aFileOfSomebodyElseWithTheSameIdsChangesNothing() {

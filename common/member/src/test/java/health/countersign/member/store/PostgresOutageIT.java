@@ -11,6 +11,7 @@ import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.engine.StoreAwayException;
 import health.countersign.member.store.engine.StoreException;
 import health.countersign.member.store.engine.StoreSettings;
+import health.countersign.processes.LongCampaign;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,11 +29,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A server that is killed, stopped or paused, replicas that stand in each other's way, and pools that are empty. */
-@Tag("campaign")
+@LongCampaign
 class PostgresOutageIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofSeconds(1);

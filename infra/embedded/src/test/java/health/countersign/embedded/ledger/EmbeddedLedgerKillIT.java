@@ -18,11 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("campaign")
 class EmbeddedLedgerKillIT {
     private static final String READY = "ledger (\\S+), events (\\S+), height (\\d+),";
     private static final int CHAINS = 8;

@@ -35,7 +35,6 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
  * A consortium as hospitals run it: every program by itself, from the folders that {@code consortium init} makes. A
  * patient full of canaries goes through it, too, and nothing of it may be where it does not belong.
  */
-@Tag("campaign")
 class SeparateProgramsIT {
     private static final OrganizationId AUTHOR = new OrganizationId("hospital-a");
     private static final long PATIENCE_SECONDS = 240;

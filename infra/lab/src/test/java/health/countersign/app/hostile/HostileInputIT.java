@@ -18,6 +18,7 @@ import health.countersign.client.Change;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.keys.Agreement;
+import health.countersign.processes.LongCampaign;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.URI;
@@ -33,7 +34,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A corpus of what no honest program sends, at every endpoint of a running consortium. Each piece is refused clearly or
  * set aside, nothing grows, and afterwards a good change goes through in every lane.
  */
-@Tag("campaign")
+@LongCampaign
 class HostileInputIT {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
 

@@ -31,12 +31,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Messages that one hospital's gateway takes, as another hospital and its old ward system get them. */
-@Tag("campaign")
 class Hl7v2IT {
     private static final OrganizationId SENDER = new OrganizationId("hospital-a");
     private static final OrganizationId OTHER = new OrganizationId("hospital-b");

@@ -13,6 +13,7 @@ import health.countersign.app.consortium.LocalTokens;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.keys.Agreement;
 import health.countersign.platform.http.Chromium;
+import health.countersign.processes.LongCampaign;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpClient;
@@ -24,12 +25,11 @@ import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An integration engineer looks for what was sent, on the dashboard of a whole consortium. */
-@Tag("campaign")
+@LongCampaign
 class WhereIsMyClaimIT {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
     private static final double PATIENCE_MILLIS = 60_000;

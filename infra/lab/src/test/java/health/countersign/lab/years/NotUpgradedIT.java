@@ -17,13 +17,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One organization runs the programs of the last release, which is built from this repository's history. */
-@Tag("campaign")
 @LongCampaign
 class NotUpgradedIT {
     private static final String RELEASE = "5511a7d0";

@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A consortium's first ten years, by the commands of docs/amendments.md and docs/erasure.md. Every program is a
  * process of its own, and two organizations submit changes all the time.
  */
-@Tag("campaign")
+@LongCampaign
 class TenYearsIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path root;
@@ -55,7 +54,6 @@ class TenYearsIT {
     }
 
     @Test
-    @LongCampaign
     void alsoOnThreeBrokersAndFourValidators() throws Exception {
         live(new ClusterGrounds(root.resolve("cluster")));
     }
@@ -201,7 +199,7 @@ class TenYearsIT {
                 .isEqualTo(403);
         grounds.giveRights(valley);
         assertThat(valley.succeed("consortium status --dir @hospice").text())
-                .contains("All lanes are at version 13", "sealed by 2 of (hospice, lab, ward)", "No amendment waits");
+                .contains("All lanes are at version 13", "signed by 2 of (hospice, lab, ward)", "No amendment waits");
         assertThat(valley.run("status --dir @ward").text())
                 .contains("hospice", "last heard")
                 .doesNotContain("practice");

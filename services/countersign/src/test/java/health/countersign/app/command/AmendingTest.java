@@ -33,10 +33,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that amend a consortium, in the directory of {@code consortium init}. */
+@Tag("campaign")
 class AmendingTest {
     private static final Pattern FINGERPRINT = Pattern.compile("Fingerprint of this amendment: (\\w+)");
     private static final OrganizationId CLINIC = new OrganizationId("clinic");
@@ -139,7 +141,7 @@ class AmendingTest {
                 .is(
                         Exit.OK,
                         "insurer leaves",
-                        "sealed by 3 of (billing-office, clinic, hospital-a, hospital-b), instead of",
+                        "signed by 3 of (billing-office, clinic, hospital-a, hospital-b), instead of",
                         "New readers of the section medical on their cards: billing-office");
     }
 

@@ -27,12 +27,14 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What both verifiers say of real blocks of four validators, which {@code ProvenPackIT} recorded, and of tampering. */
+@Tag("campaign")
 class ProvenPackTest {
     private static final int FLIPS = 60;
     private static final String PROOFS = "proofs/1.jsonl";
