@@ -107,7 +107,7 @@ final class WriteJournal implements AutoCloseable {
     /** The group at the end, or null if none that follows this commit stands there as a whole. */
     private byte[] read(long commit) throws IOException {
         ByteBuffer head = ByteBuffer.allocate(HEAD);
-        if (!fill(head, end) || head.getLong(2 * Integer.BYTES) != commit) {
+        if (!fill(head, end) || !follows(head, commit)) {
             return null;
         }
         int length = head.getInt(0);
@@ -116,6 +116,10 @@ final class WriteJournal implements AutoCloseable {
         }
         ByteBuffer group = ByteBuffer.allocate(length);
         return fill(group, end + HEAD) && checksum(group.array()) == head.getInt(Integer.BYTES) ? group.array() : null;
+    }
+
+    private static boolean follows(ByteBuffer head, long commit) {
+        return head.getLong(2 * Integer.BYTES) == commit;
     }
 
     private boolean fill(ByteBuffer buffer, long from) throws IOException {
