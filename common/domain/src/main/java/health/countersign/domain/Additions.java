@@ -39,10 +39,6 @@ public record Additions(
         }
     }
 
-    public static Additions of(Handover handover) {
-        return new Additions(Optional.of(handover), List.of(), List.of(), Optional.empty());
-    }
-
     public static Additions of(Erasure erasure) {
         return new Additions(Optional.empty(), List.of(), List.of(), Optional.of(erasure));
     }
@@ -64,15 +60,15 @@ public record Additions(
 
     static Additions in(Fields header) {
         return new Additions(
-                header.has(HANDOVER) ? Optional.of(header.object(HANDOVER, Handover::of)) : Optional.empty(),
+                header.ifThere(HANDOVER, Handover::of),
                 some(header, READERS, OrganizationId::new),
                 some(header, GROUP, Digest::new),
-                header.has(ERASURE) ? Optional.of(header.object(ERASURE, Erasure::of)) : Optional.empty());
+                header.ifThere(ERASURE, Erasure::of));
     }
 
     /** An empty list is left out, so that a header has one form. */
     private static <T> List<T> some(Fields header, String name, Function<String, T> reader) {
-        List<T> items = header.has(name) ? header.list(name, item -> reader.apply((String) item)) : List.of();
+        List<T> items = header.has(name) ? header.values(name, reader) : List.of();
         if (header.has(name) && items.isEmpty()) {
             throw header.malformed(name, "'" + name + "' is empty");
         }

@@ -98,11 +98,9 @@ public record Amendment(
 
     /** Reads an amendment strictly, in the one form that is signed; whether it counts is not looked at. */
     public static Amendment of(Object tree) {
-        Fields fields = Fields.of(tree);
-        fields.constant("v", 1L);
-        Amendment amendment;
-        try {
-            amendment = new Amendment(
+        Amendment amendment = Fields.whole(tree, fields -> {
+            fields.constant("v", 1L);
+            return new Amendment(
                     fields.object("document", ConsortiumDocument::of),
                     fields.raw("ledger") == null
                             ? Optional.empty()
@@ -110,10 +108,7 @@ public record Amendment(
                     fields.list("forms", form -> Objects.requireNonNull((String) form)),
                     fields.list("contacts", Contact::of),
                     fields.list("signatures", MemberSignature::of));
-        } catch (IllegalArgumentException e) {
-            throw new MalformedException("", e.getMessage());
-        }
-        fields.end();
+        });
         if (!CanonicalJson.text(amendment.tree()).equals(CanonicalJson.text(tree))) {
             throw new MalformedException("/document", "a policy or a list is not in the form that members sign");
         }

@@ -12,12 +12,7 @@ public enum Basis {
     private final String wire = name().toLowerCase(Locale.ROOT);
 
     public static Basis of(String wire) {
-        for (Basis basis : values()) {
-            if (basis.wire.equals(wire)) {
-                return basis;
-            }
-        }
-        throw new IllegalArgumentException("unknown basis");
+        return Trees.named(values(), Basis::wire, wire, "basis");
     }
 
     public String wire() {

@@ -118,12 +118,12 @@ public record Batch(
     /** Reads a batch strictly. */
     public static Batch of(Object tree) {
         Fields fields = Fields.of(tree);
-        boolean epoch = fields.has(AMENDMENT);
+
         List<CardNumber> numbers = fields.has(NUMBERS) ? fields.list(NUMBERS, CardNumber::of) : List.of();
         if (fields.has(NUMBERS) && numbers.isEmpty()) {
             throw fields.malformed(NUMBERS, "'numbers' is empty");
         }
-        fields.constant("v", epoch || fields.has(NUMBERS) ? FORMAT : 1L);
+        fields.constant("v", fields.has(AMENDMENT) || fields.has(NUMBERS) ? FORMAT : 1L);
         Batch batch = new Batch(
                 fields.object("consortium", ConsortiumVersion::of),
                 fields.index("lane", Integer.MAX_VALUE),
@@ -133,7 +133,7 @@ public record Batch(
                 fields.list("changes", EndorsedChange::of),
                 fields.list("refused", Refusal::ofLate),
                 numbers,
-                epoch ? Optional.of(fields.object(AMENDMENT, Amendment::of)) : Optional.empty());
+                fields.ifThere(AMENDMENT, Amendment::of));
         fields.end();
         return batch;
     }

@@ -1,6 +1,5 @@
 package health.countersign.domain;
 
-import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
 import health.countersign.domain.Objection.Violation;
 import java.util.ArrayList;
@@ -8,7 +7,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Sealing's pure function, and the same one by which everybody applies what the ledger holds: does this batch continue
@@ -209,18 +210,12 @@ public final class BatchCheck {
             return Optional.of(BatchCondition.AUTHOR_SIGNATURE);
         }
         Set<OrganizationId> answering = new HashSet<>();
-        Set<OrganizationId> approving = new HashSet<>();
-        for (Approval approval : change.approvals()) {
-            if (!answering.add(approval.organization()) || !valid(approval, header)) {
-                return Optional.of(BatchCondition.ANSWERS);
-            }
-            approving.add(approval.organization());
+        if (!Stream.<Answer>concat(change.approvals().stream(), change.refusals().stream())
+                .allMatch(answer -> answering.add(answer.organization()) && valid(answer, header))) {
+            return Optional.of(BatchCondition.ANSWERS);
         }
-        for (Refusal refusal : change.refusals()) {
-            if (!answering.add(refusal.organization()) || !valid(refusal, header)) {
-                return Optional.of(BatchCondition.ANSWERS);
-            }
-        }
+        Set<OrganizationId> approving =
+                change.approvals().stream().map(Answer::organization).collect(Collectors.toSet());
         return endorsed(header, approving) ? Optional.empty() : Optional.of(BatchCondition.QUORUM);
     }
 

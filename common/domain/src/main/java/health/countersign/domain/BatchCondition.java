@@ -34,12 +34,7 @@ public enum BatchCondition {
     }
 
     public static BatchCondition of(String wire) {
-        for (BatchCondition condition : values()) {
-            if (condition.wire.equals(wire)) {
-                return condition;
-            }
-        }
-        throw new IllegalArgumentException("unknown condition");
+        return Trees.named(values(), BatchCondition::wire, wire, "condition");
     }
 
     public String wire() {

@@ -37,7 +37,7 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
             }
         }
 
-        int index() {
+        private int index() {
             return entry * LEAVES_PER_ENTRY + field.position();
         }
 
@@ -58,7 +58,7 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
                             fields.value("field", LeafField::of),
                             fields.value("random", Bytes::ofBase64),
                             fields.value("value", Bytes::ofBase64),
-                            fields.list("path", item -> new Digest((String) item))));
+                            fields.values("path", Digest::new)));
         }
     }
 

@@ -90,7 +90,7 @@ public record Consortium(
                 fields.object("document", ConsortiumDocument::of),
                 fields.list("signatures", MemberSignature::of),
                 fields.list("lanes", String.class::cast),
-                fields.has(CHAIN) ? Optional.of(fields.object(CHAIN, LedgerChain::of)) : Optional.empty(),
+                fields.ifThere(CHAIN, LedgerChain::of),
                 fields.list("annexSignatures", MemberSignature::of));
         fields.end();
         if (!CanonicalJson.text(consortium.tree()).equals(CanonicalJson.text(tree))) {

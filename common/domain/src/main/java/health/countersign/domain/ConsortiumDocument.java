@@ -47,18 +47,6 @@ public record ConsortiumDocument(
         partners = amongMembers(organizations, partners);
     }
 
-    /** A document by which every member is a party of every card that names no others. */
-    public ConsortiumDocument(
-            ConsortiumVersion version,
-            Optional<Digest> previous,
-            int lanes,
-            List<Organization> organizations,
-            Map<Section, SectionTerms> sections,
-            EndorsementPolicy sealPolicy,
-            String ledger) {
-        this(version, previous, lanes, organizations, sections, sealPolicy, ledger, Map.of());
-    }
-
     public Optional<Organization> organization(OrganizationId id) {
         return organizations.stream().filter(each -> each.id().equals(id)).findFirst();
     }
@@ -218,32 +206,29 @@ public record ConsortiumDocument(
                 fields.object("sections", ConsortiumDocument::sections),
                 fields.value("seal", PolicyText::parse),
                 fields.string("ledger"),
-                fields.has(PARTNERS) ? fields.object(PARTNERS, ConsortiumDocument::partners) : Map.of());
+                fields.ifThere(PARTNERS, ConsortiumDocument::partners).orElse(Map.of()));
+        if (fields.has(PARTNERS) && document.partners().isEmpty()) {
+            throw fields.malformed(PARTNERS, "malformed value");
+        }
         fields.end();
         return document;
     }
 
-    private static Map<OrganizationId, List<OrganizationId>> partners(Object tree) {
+    /** Reads with whom each member opens its cards. */
+    public static Map<OrganizationId, List<OrganizationId>> partners(Object tree) {
         Fields fields = Fields.of(tree);
-        Map<OrganizationId, List<OrganizationId>> partners = new HashMap<>();
-        for (Object member : ((Map<?, ?>) tree).keySet()) {
-            partners.put(
-                    new OrganizationId((String) member),
-                    fields.list((String) member, item -> new OrganizationId((String) item)));
-        }
-        if (partners.isEmpty()) {
-            throw new IllegalArgumentException("'partners' is empty");
-        }
-        return partners;
+        return ((Map<?, ?>) tree)
+                .keySet().stream()
+                        .map(String.class::cast)
+                        .collect(Collectors.toMap(
+                                OrganizationId::new, member -> fields.values(member, OrganizationId::new)));
     }
 
     private static Map<Section, SectionTerms> sections(Object tree) {
         Fields fields = Fields.of(tree);
         Map<Section, SectionTerms> sections = new EnumMap<>(Section.class);
         for (Section section : Section.values()) {
-            if (fields.has(section.wire())) {
-                sections.put(section, fields.object(section.wire(), SectionTerms::of));
-            }
+            fields.ifThere(section.wire(), SectionTerms::of).ifPresent(terms -> sections.put(section, terms));
         }
         fields.end();
         return sections;

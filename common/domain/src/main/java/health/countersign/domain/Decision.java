@@ -1,6 +1,5 @@
 package health.countersign.domain;
 
-import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,11 +13,9 @@ public sealed interface Decision {
     /**
      * Weighs answers against a policy. A function of its arguments alone, so anybody can recompute it.
      *
-     * @param answers verified answers in the order of the log; an organization's first one counts, others do not
-     * @param now the log's own time: the append time of the latest record; answers are those appended until the
-     *     deadline
+     * @param answers verified answers until the deadline, in the order of the log; an organization's first one counts
      */
-    static Decision decide(ResolvedPolicy policy, Collection<Answer> answers, Instant deadline, Instant now) {
+    static Decision decide(ResolvedPolicy policy, Collection<Answer> answers) {
         Map<OrganizationId, Answer> first = new LinkedHashMap<>();
         answers.forEach(answer -> first.putIfAbsent(answer.organization(), answer));
         first.keySet().retainAll(policy.organizations());
@@ -30,9 +27,7 @@ public sealed interface Decision {
         if (!policy.reachableWithout(refusing)) {
             return new Rejected(new Rejection.Refused(List.copyOf(refusing)));
         }
-        if (now.isAfter(deadline)) {
-            return new Expired(deadline);
-        }
+
         Set<OrganizationId> awaiting = new TreeSet<>(policy.organizations());
         awaiting.removeAll(first.keySet());
         return new Pending(awaiting);
@@ -57,7 +52,4 @@ public sealed interface Decision {
 
     /** It will never be committed, and why. */
     record Rejected(Rejection rejection) implements Decision {}
-
-    /** The deadline passed before the quorum was complete. */
-    record Expired(Instant deadline) implements Decision {}
 }

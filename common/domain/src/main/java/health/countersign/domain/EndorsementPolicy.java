@@ -105,55 +105,24 @@ public sealed interface EndorsementPolicy {
         }
     }
 
-    /** How many of a list: a number, all, or any. */
-    sealed interface Portion {
-        String text();
+    /**
+     * How many of a list: a number, all, or any.
+     *
+     * @param needed 0 for each that is listed
+     */
+    record Portion(String text, int needed) {
+        static final Portion ALL = new Portion("all", 0);
+        static final Portion ANY = new Portion("any", 1);
 
-        int among(int listed);
-
-        /** At least this many, 1 or more. */
-        record AtLeast(int needed) implements Portion {
-            public AtLeast {
-                if (needed < 1 || needed > ResolvedPolicy.MAX_LEAVES) {
-                    throw new IllegalArgumentException("a quorum is 1 to " + ResolvedPolicy.MAX_LEAVES);
-                }
+        static Portion atLeast(int needed) {
+            if (needed < 1 || needed > ResolvedPolicy.MAX_LEAVES) {
+                throw new IllegalArgumentException("a quorum is 1 to " + ResolvedPolicy.MAX_LEAVES);
             }
-
-            @Override
-            public String text() {
-                return needed + " of ";
-            }
-
-            @Override
-            public int among(int listed) {
-                return needed;
-            }
+            return new Portion(needed + " of ", needed);
         }
 
-        /** Each that is listed. */
-        record All() implements Portion {
-            @Override
-            public String text() {
-                return "all";
-            }
-
-            @Override
-            public int among(int listed) {
-                return listed;
-            }
-        }
-
-        /** One that is listed. */
-        record Any() implements Portion {
-            @Override
-            public String text() {
-                return "any";
-            }
-
-            @Override
-            public int among(int listed) {
-                return 1;
-            }
+        int among(int listed) {
+            return needed == 0 ? listed : needed;
         }
     }
 }

@@ -19,8 +19,6 @@ public record Erasure(boolean wholeCard, List<OrganizationId> others) {
 
     static Erasure of(Object tree) {
         return Fields.read(
-                tree,
-                fields -> new Erasure(
-                        fields.bool("card"), fields.list("others", item -> new OrganizationId((String) item))));
+                tree, fields -> new Erasure(fields.bool("card"), fields.values("others", OrganizationId::new)));
     }
 }

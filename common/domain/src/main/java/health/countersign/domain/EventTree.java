@@ -82,8 +82,7 @@ public final class EventTree {
                             "subject", event.subject().tree(),
                             "approving", Trees.list(event.approving(), OrganizationId::value)),
                     fields -> new ProposalEndorsed(
-                            fields.object("subject", Subject::of),
-                            fields.list("approving", item -> new OrganizationId((String) item)))),
+                            fields.object("subject", Subject::of), fields.values("approving", OrganizationId::new))),
             new Form<>(
                     "batch-drafted",
                     BatchDrafted.class,
@@ -141,7 +140,7 @@ public final class EventTree {
                     fields -> new BatchCommitted(
                             fields.object("position", LedgerPosition::of),
                             fields.value("message", Digest::new),
-                            fields.list("changes", item -> new ChangeId((String) item)))),
+                            fields.values("changes", ChangeId::new))),
             new Form<>(
                     "change-committed",
                     ChangeCommitted.class,
@@ -213,41 +212,23 @@ public final class EventTree {
 
     /** The event as a tree. */
     public static Map<String, Object> of(Event event) {
-        return form(event).tree(event);
-    }
-
-    /** The name of an event's kind on the wire, such as {@code approval-given}. */
-    public static String type(Event event) {
-        return form(event).type();
+        return FORMS.stream()
+                .filter(form -> form.event().isInstance(event))
+                .findFirst()
+                .orElseThrow()
+                .tree(event);
     }
 
     /** Reads an event strictly; an unknown type is malformed. */
     public static Event read(Object tree) {
-        Fields fields = Fields.of(tree);
-        String type = fields.string("type");
-        for (Form<?> form : FORMS) {
-            if (form.type().equals(type)) {
-                return read(form, fields);
-            }
-        }
-        throw fields.malformed("type", "unknown event");
-    }
-
-    private static Event read(Form<?> form, Fields fields) {
-        Event event;
-        try {
-            event = form.read().apply(fields);
-        } catch (IllegalArgumentException e) {
-            throw new MalformedException("", e.getMessage());
-        }
-        fields.end();
-        return event;
-    }
-
-    private static Form<?> form(Event event) {
-        return FORMS.stream()
-                .filter(form -> form.event().isInstance(event))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("an event without a form: " + event.getClass()));
+        return Fields.whole(tree, fields -> {
+            String type = fields.string("type");
+            return FORMS.stream()
+                    .filter(form -> form.type().equals(type))
+                    .findFirst()
+                    .orElseThrow(() -> fields.malformed("type", "unknown event"))
+                    .read()
+                    .apply(fields);
+        });
     }
 }

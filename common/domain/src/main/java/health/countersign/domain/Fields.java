@@ -35,6 +35,15 @@ public final class Fields {
         return value;
     }
 
+    /** The same where the refusal of a constructor becomes ours. */
+    static <T> T whole(Object tree, Function<Fields, T> reader) {
+        try {
+            return read(tree, reader);
+        } catch (IllegalArgumentException e) {
+            throw new MalformedException("", e.getMessage());
+        }
+    }
+
     /** Begins to read an object that stands at {@code pointer} of a larger tree. */
     public static Fields of(Object tree, String pointer) {
         if (tree instanceof Map<?, ?> map) {
@@ -89,6 +98,16 @@ public final class Fields {
             items.add(nested(name + "/" + i, values.get(i), item));
         }
         return List.copyOf(items);
+    }
+
+    /** A list of texts, each of which a constructor turns into a value. */
+    public <T> List<T> values(String name, Function<String, T> constructor) {
+        return list(name, item -> constructor.apply((String) item));
+    }
+
+    /** An object that may be left out. */
+    public <T> Optional<T> ifThere(String name, Function<Object, T> reader) {
+        return has(name) ? Optional.of(object(name, reader)) : Optional.empty();
     }
 
     /** A list or null, which reads as empty. */

@@ -22,8 +22,6 @@ public record Handover(List<OrganizationId> parties, boolean history) {
 
     static Handover of(Object tree) {
         return Fields.read(
-                tree,
-                fields -> new Handover(
-                        fields.list("parties", item -> new OrganizationId((String) item)), fields.bool("history")));
+                tree, fields -> new Handover(fields.values("parties", OrganizationId::new), fields.bool("history")));
     }
 }

@@ -57,36 +57,6 @@ public record Header(
         deadline = Instant.ofEpochMilli(deadline.toEpochMilli());
     }
 
-    /** A header of version 1. */
-    public Header(
-            ConsortiumVersion consortium,
-            CardId card,
-            Section section,
-            OrganizationId author,
-            Parties parties,
-            List<Touch> touches,
-            List<ChangeId> requires,
-            Digest commitment,
-            ContentReference content,
-            String policy,
-            Instant deadline,
-            Nonce nonce) {
-        this(
-                consortium,
-                card,
-                section,
-                author,
-                parties,
-                touches,
-                requires,
-                commitment,
-                content,
-                policy,
-                deadline,
-                nonce,
-                Additions.NONE);
-    }
-
     /** The same with another content. */
     public Header with(ContentReference other) {
         return new Header(
@@ -206,29 +176,23 @@ public record Header(
 
     /** Reads a header strictly. */
     public static Header of(Object tree) {
-        Fields fields = Fields.of(tree);
-        Header header;
-        try {
+        return Fields.whole(tree, fields -> {
             Additions additions = Additions.in(fields);
             fields.constant("v", additions.isEmpty() ? 1L : 2L);
-            header = new Header(
+            return new Header(
                     fields.object("consortium", ConsortiumVersion::of),
                     fields.value("card", CardId::new),
                     fields.value("section", Section::of),
                     fields.value("author", OrganizationId::new),
                     new Parties(fields.optionalList("parties", item -> new OrganizationId((String) item))),
                     fields.list("touches", Touch::of),
-                    fields.list("requires", item -> new ChangeId((String) item)),
+                    fields.values("requires", ChangeId::new),
                     fields.value("commitment", Digest::new),
                     fields.object("content", ContentReference::of),
                     fields.string("policy"),
                     Instant.ofEpochMilli(fields.integer("deadline")),
                     fields.value("nonce", Nonce::new),
                     additions);
-        } catch (IllegalArgumentException e) {
-            throw new MalformedException("", e.getMessage());
-        }
-        fields.end();
-        return header;
+        });
     }
 }

@@ -47,17 +47,16 @@ public record KeyRequest(
     }
 
     static KeyRequest of(Object tree) {
-        Fields fields = Fields.of(tree);
-        fields.constant("v", 1L);
-        KeyRequest request = new KeyRequest(
-                fields.object("consortium", ConsortiumVersion::of),
-                fields.value("card", CardId::new),
-                fields.value("section", Section::of),
-                fields.value("reader", OrganizationId::new),
-                fields.list("contents", item -> new ChangeId((String) item)),
-                fields.index("attempt", Integer.MAX_VALUE),
-                fields.value("signature", Signature::new));
-        fields.end();
-        return request;
+        return Fields.read(tree, fields -> {
+            fields.constant("v", 1L);
+            return new KeyRequest(
+                    fields.object("consortium", ConsortiumVersion::of),
+                    fields.value("card", CardId::new),
+                    fields.value("section", Section::of),
+                    fields.value("reader", OrganizationId::new),
+                    fields.values("contents", ChangeId::new),
+                    fields.index("attempt", Integer.MAX_VALUE),
+                    fields.value("signature", Signature::new));
+        });
     }
 }

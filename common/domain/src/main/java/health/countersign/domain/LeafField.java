@@ -1,6 +1,6 @@
 package health.countersign.domain;
 
-import java.util.List;
+import java.util.Arrays;
 import java.util.Locale;
 
 /** What of an entry can be shown without the rest: the leaves of the commitment, in this order for each entry. */
@@ -20,20 +20,13 @@ public enum LeafField {
     /** Reference to the patient as the resource has it; empty if there is none. */
     PATIENT;
 
-    private static final List<LeafField> IN_ORDER = List.of(values());
-
     public static LeafField of(String wire) {
-        for (LeafField field : values()) {
-            if (field.wire().equals(wire)) {
-                return field;
-            }
-        }
-        throw new IllegalArgumentException("unknown field");
+        return Trees.named(values(), LeafField::wire, wire, "field");
     }
 
     /** The place of this leaf among those of its entry, from 0. */
     public int position() {
-        return IN_ORDER.indexOf(this);
+        return Arrays.binarySearch(values(), this);
     }
 
     public String wire() {

@@ -1,6 +1,5 @@
 package health.countersign.domain;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /** Merkle tree hashing as in RFC 6962 section 2.1: leaf = H(0x00 ‖ item), node = H(0x01 ‖ left ‖ right). */
@@ -29,15 +28,7 @@ public final class MerkleTree {
 
     /** The sibling hashes from a leaf up to the root, nearest first (RFC 6962 section 2.1.1). */
     public static List<Digest> path(int index, List<Digest> leaves) {
-        List<Digest> path = new ArrayList<>();
-        if (leaves.size() > 1) {
-            int split = split(leaves.size());
-            List<Digest> left = leaves.subList(0, split);
-            List<Digest> right = leaves.subList(split, leaves.size());
-            path.addAll(index < split ? path(index, left) : path(index - split, right));
-            path.add(index < split ? root(right) : root(left));
-        }
-        return path;
+        return new MerklePaths(leaves).path(index);
     }
 
     /** The root that follows from one leaf and its path; refuses a path of the wrong length. */

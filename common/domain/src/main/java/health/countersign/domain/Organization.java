@@ -59,7 +59,7 @@ public record Organization(OrganizationId id, String name, Set<Role> roles, Keys
                 fields -> new Organization(
                         fields.value("id", OrganizationId::new),
                         fields.string("name"),
-                        Set.copyOf(fields.list("roles", item -> new Role((String) item))),
+                        Set.copyOf(fields.values("roles", Role::new)),
                         fields.object("keys", Keys::of)));
     }
 }

@@ -60,11 +60,11 @@ public final class PolicyText {
     private EndorsementPolicy policy(int depth) {
         String word = take();
         if ((word.equals("all") || word.equals("any")) && sees("(")) {
-            return list(word.equals("all") ? new Portion.All() : new Portion.Any(), depth);
+            return list(word.equals("all") ? Portion.ALL : Portion.ANY, depth);
         }
         if (sees("of")) {
             next++;
-            return list(new Portion.AtLeast(Integer.parseInt(word)), depth);
+            return list(Portion.atLeast(Integer.parseInt(word)), depth);
         }
         return new Member(new OrganizationId(word));
     }

@@ -1,7 +1,5 @@
 package health.countersign.domain;
 
-import java.util.Base64;
-
 /** A raw 32-byte Ed25519 or X25519 public key, written as base64url without padding (43 characters). */
 public record PublicKey(String base64) implements Comparable<PublicKey> {
     public PublicKey {
@@ -9,7 +7,7 @@ public record PublicKey(String base64) implements Comparable<PublicKey> {
     }
 
     public static PublicKey of(byte[] bytes) {
-        return new PublicKey(Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
+        return new PublicKey(Base64Url.encode(bytes));
     }
 
     public byte[] bytes() {

@@ -96,20 +96,15 @@ public sealed interface Rejection {
 
     /** Reads a rejection strictly. */
     static Rejection of(Object tree) {
-        Fields fields = Fields.of(tree);
-        Rejection rejection =
-                switch (fields.string("code")) {
-                    case "refused" -> new Refused(fields.list("refusing", item -> new OrganizationId((String) item)));
-                    case "stale" -> new Stale(fields.value("winner", ChangeId::new));
-                    case "requirement-rejected" -> new RequirementRejected(fields.value("requirement", ChangeId::new));
-                    case "unsealable" ->
-                        new Unsealable(
-                                fields.value("condition", BatchCondition::of),
-                                fields.list("objecting", item -> new OrganizationId((String) item)));
-                    case "consortium-changed" -> new ConsortiumChanged(fields.integer("version"));
-                    default -> throw fields.malformed("code", "unknown rejection");
-                };
-        fields.end();
-        return rejection;
+        return Fields.read(tree, fields -> switch (fields.string("code")) {
+            case "refused" -> new Refused(fields.values("refusing", OrganizationId::new));
+            case "stale" -> new Stale(fields.value("winner", ChangeId::new));
+            case "requirement-rejected" -> new RequirementRejected(fields.value("requirement", ChangeId::new));
+            case "unsealable" ->
+                new Unsealable(
+                        fields.value("condition", BatchCondition::of), fields.values("objecting", OrganizationId::new));
+            case "consortium-changed" -> new ConsortiumChanged(fields.integer("version"));
+            default -> throw fields.malformed("code", "unknown rejection");
+        });
     }
 }

@@ -1,6 +1,5 @@
 package health.countersign.domain;
 
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -77,13 +76,9 @@ public sealed interface ResolvedPolicy {
                     .sorted(Threshold::bySmallestIds)
                     .limit(needed)
                     .toList();
-            return chosen.size() < needed ? Optional.empty() : Optional.of(union(chosen));
-        }
-
-        private static Set<OrganizationId> union(Collection<Set<OrganizationId>> sets) {
             Set<OrganizationId> union = new LinkedHashSet<>();
-            sets.forEach(union::addAll);
-            return union;
+            chosen.forEach(union::addAll);
+            return chosen.size() < needed ? Optional.empty() : Optional.of(union);
         }
 
         private static int bySmallestIds(Set<OrganizationId> left, Set<OrganizationId> right) {

@@ -14,12 +14,7 @@ public enum Section {
 
     /** The section of this lower-case name. */
     public static Section of(String wire) {
-        for (Section section : values()) {
-            if (section.wire.equals(wire)) {
-                return section;
-            }
-        }
-        throw new IllegalArgumentException("unknown section");
+        return Trees.named(values(), Section::wire, wire, "section");
     }
 
     public String wire() {

@@ -25,8 +25,8 @@ public record SectionTerms(Set<Role> writers, Set<Role> readers, EndorsementPoli
         return Fields.read(
                 tree,
                 fields -> new SectionTerms(
-                        Set.copyOf(fields.list("writers", item -> new Role((String) item))),
-                        Set.copyOf(fields.list("readers", item -> new Role((String) item))),
+                        Set.copyOf(fields.values("writers", Role::new)),
+                        Set.copyOf(fields.values("readers", Role::new)),
                         fields.value("policy", PolicyText::parse)));
     }
 }

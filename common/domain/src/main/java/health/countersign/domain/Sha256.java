@@ -3,6 +3,7 @@ package health.countersign.domain;
 import java.security.InvalidKeyException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -13,20 +14,25 @@ public final class Sha256 {
     public static byte[] of(byte[]... parts) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (byte[] part : parts) {
-                digest.update(part);
-            }
+            List.of(parts).forEach(digest::update);
             return digest.digest();
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 
-    public static byte[] hmac(byte[] key, byte[] message) {
+    public static byte[] hmac(byte[] key, byte[]... parts) {
+        Mac mac = mac(key);
+        List.of(parts).forEach(mac::update);
+        return mac.doFinal();
+    }
+
+    /** For many messages under one key. */
+    public static Mac mac(byte[] key) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(message);
+            return mac;
         } catch (NoSuchAlgorithmException | InvalidKeyException e) {
             throw new IllegalStateException("every JDK has HmacSHA256", e);
         }

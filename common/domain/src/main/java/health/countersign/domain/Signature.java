@@ -1,7 +1,5 @@
 package health.countersign.domain;
 
-import java.util.Base64;
-
 /** An Ed25519 signature (RFC 8032): 64 bytes, written as base64url without padding (86 characters). */
 public record Signature(String base64) {
     public Signature {
@@ -9,7 +7,7 @@ public record Signature(String base64) {
     }
 
     public static Signature of(byte[] bytes) {
-        return new Signature(Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
+        return new Signature(Base64Url.encode(bytes));
     }
 
     public byte[] bytes() {

@@ -31,6 +31,16 @@ final class Trees {
         return map;
     }
 
+    /** The one of these that has this name on the wire. */
+    static <T> T named(T[] all, Function<T, String> wire, String name, String what) {
+        for (T each : all) {
+            if (wire.apply(each).equals(name)) {
+                return each;
+            }
+        }
+        throw new IllegalArgumentException("unknown " + what);
+    }
+
     /** Refuses lists that are not strictly ascending: one set of values has one form on the wire. */
     static <T extends Comparable<T>> List<T> ascending(List<T> items, String what) {
         for (int i = 1; i < items.size(); i++) {

@@ -31,12 +31,7 @@ public record Wrap(
         }
 
         static Purpose of(String wire) {
-            for (Purpose purpose : values()) {
-                if (purpose.wire().equals(wire)) {
-                    return purpose;
-                }
-            }
-            throw new IllegalArgumentException("unknown purpose");
+            return Trees.named(values(), Purpose::wire, wire, "purpose");
         }
     }
 
@@ -80,19 +75,18 @@ public record Wrap(
 
     /** Reads a wrap strictly. */
     public static Wrap of(Object tree) {
-        Fields fields = Fields.of(tree);
-        fields.constant("v", 1L);
-        Wrap wrap = new Wrap(
-                fields.object("consortium", ConsortiumVersion::of),
-                fields.value("card", CardId::new),
-                fields.value("section", Section::of),
-                fields.value("purpose", Purpose::of),
-                fields.value("key", KeyId::new),
-                fields.value("reader", OrganizationId::new),
-                fields.value("sealed", Bytes::ofBase64),
-                fields.value("wrapper", OrganizationId::new),
-                fields.value("signature", Signature::new));
-        fields.end();
-        return wrap;
+        return Fields.read(tree, fields -> {
+            fields.constant("v", 1L);
+            return new Wrap(
+                    fields.object("consortium", ConsortiumVersion::of),
+                    fields.value("card", CardId::new),
+                    fields.value("section", Section::of),
+                    fields.value("purpose", Purpose::of),
+                    fields.value("key", KeyId::new),
+                    fields.value("reader", OrganizationId::new),
+                    fields.value("sealed", Bytes::ofBase64),
+                    fields.value("wrapper", OrganizationId::new),
+                    fields.value("signature", Signature::new));
+        });
     }
 }

@@ -256,7 +256,8 @@ class BatchCheckTest {
                 new ContentReference(Digest.of(), new KeyId("33".repeat(32))),
                 policy,
                 Instant.ofEpochMilli(1),
-                Laptop.nonce());
+                Laptop.nonce(),
+                Additions.NONE);
     }
 
     private static Header with(Header header, List<ChangeId> requires) {
@@ -272,7 +273,8 @@ class BatchCheckTest {
                 header.content(),
                 header.policy(),
                 header.deadline(),
-                header.nonce());
+                header.nonce(),
+                Additions.NONE);
     }
 
     private EndorsedChange endorsed(Header header) {

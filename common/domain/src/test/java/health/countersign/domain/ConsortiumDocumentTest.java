@@ -103,6 +103,7 @@ class ConsortiumDocumentTest {
                 organizations,
                 sections,
                 laptop.document.sealPolicy(),
-                laptop.document.ledger());
+                laptop.document.ledger(),
+                Map.of());
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,8 +14,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class DecisionTest {
-    private static final Instant DEADLINE = Instant.ofEpochSecond(1_000);
-    private static final Instant BEFORE = DEADLINE.minusSeconds(1);
     private static final ChangeId CHANGE = new ChangeId("ab".repeat(32));
     private static final List<OrganizationId> FIVE = List.of(
             new OrganizationId("org-a"),
@@ -27,39 +24,30 @@ class DecisionTest {
 
     @Test
     void aCompleteQuorumEndorses() {
-        Decision decision = decide("2 of (org-a, org-b, org-c)", BEFORE, approval("org-a"), approval("org-c"));
+        Decision decision = decide("2 of (org-a, org-b, org-c)", approval("org-a"), approval("org-c"));
 
         assertThat(decision).isEqualTo(new Decision.Endorsed(List.of(FIVE.get(0), FIVE.get(2))));
     }
 
     @Test
     void oneRefusalThatBreaksTheQuorumIsFinal() {
-        Decision decision = decide("all(org-a, org-b)", BEFORE, approval("org-a"), refusal("org-b"), approval("org-b"));
+        Decision decision = decide("all(org-a, org-b)", approval("org-a"), refusal("org-b"), approval("org-b"));
 
         assertThat(decision).isEqualTo(new Decision.Rejected(new Rejection.Refused(List.of(FIVE.get(1)))));
     }
 
     @Test
     void aRefusalThatLeavesTheQuorumReachableDecidesNothing() {
-        Decision decision = decide("2 of (org-a, org-b, org-c)", BEFORE, refusal("org-a"), approval("org-b"));
+        Decision decision = decide("2 of (org-a, org-b, org-c)", refusal("org-a"), approval("org-b"));
 
         assertThat(decision).isEqualTo(new Decision.Pending(Set.of(FIVE.get(2))));
     }
 
     @Test
     void whoeverThePolicyDoesNotNameChangesNothing() {
-        Decision decision = decide("any(org-a)", BEFORE, approval("org-e"), refusal("org-d"));
+        Decision decision = decide("any(org-a)", approval("org-e"), refusal("org-d"));
 
         assertThat(decision).isEqualTo(new Decision.Pending(Set.of(FIVE.get(0))));
-    }
-
-    @Test
-    void afterTheDeadlineWhatIsOpenExpiresAndWhatIsDecidedStays() {
-        assertThat(decide("all(org-a, org-b)", DEADLINE, approval("org-a"))).isInstanceOf(Decision.Pending.class);
-        assertThat(decide("all(org-a, org-b)", DEADLINE.plusMillis(1), approval("org-a")))
-                .isEqualTo(new Decision.Expired(DEADLINE));
-        assertThat(decide("any(org-a, org-b)", DEADLINE.plusMillis(1), approval("org-a")))
-                .isInstanceOf(Decision.Endorsed.class);
     }
 
     @Test
@@ -77,7 +65,7 @@ class DecisionTest {
                 String organization = FIVE.get(random.nextInt(5)).value();
                 answers.add(random.nextInt(3) == 0 ? refusal(organization) : approval(organization));
             }
-            assertThat(decide(text, BEFORE, answers.toArray(Answer[]::new)).getClass())
+            assertThat(decide(text, answers.toArray(Answer[]::new)).getClass())
                     .isEqualTo(naive(resolve(text), answers));
         }
     }
@@ -109,8 +97,8 @@ class DecisionTest {
         return Decision.Rejected.class;
     }
 
-    private static Decision decide(String policy, Instant now, Answer... answers) {
-        return Decision.decide(resolve(policy), List.of(answers), DEADLINE, now);
+    private static Decision decide(String policy, Answer... answers) {
+        return Decision.decide(resolve(policy), List.of(answers));
     }
 
     private static ResolvedPolicy resolve(String policy) {

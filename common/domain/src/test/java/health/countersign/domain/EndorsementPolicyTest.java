@@ -3,6 +3,7 @@ package health.countersign.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import health.countersign.domain.EndorsementPolicy.Portion;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -169,11 +170,11 @@ class EndorsementPolicyTest {
                             ? new EndorsementPolicy.Having(random.nextBoolean() ? EVEN : ODD)
                             : policy(random, depth + 1));
         }
-        EndorsementPolicy.Portion portion =
+        Portion portion =
                 switch (random.nextInt(3)) {
-                    case 0 -> new EndorsementPolicy.Portion.All();
-                    case 1 -> new EndorsementPolicy.Portion.Any();
-                    default -> new EndorsementPolicy.Portion.AtLeast(1 + random.nextInt(3));
+                    case 0 -> Portion.ALL;
+                    case 1 -> Portion.ANY;
+                    default -> Portion.atLeast(1 + random.nextInt(3));
                 };
         return new EndorsementPolicy.Listed(portion, new ArrayList<>(parts));
     }

@@ -54,7 +54,8 @@ class FewPartiesTest {
                 new ContentReference(Digest.of(), new KeyId("33".repeat(32))),
                 POLICY,
                 Instant.ofEpochMilli(1),
-                Laptop.nonce());
+                Laptop.nonce(),
+                Additions.NONE);
         Proposal proposal = new Proposal(header, laptop.sign(Laptop.HOSPITAL_A, Proposal.signedBytes(header)));
         Basis basis = document.reads(Laptop.INSURER, section) ? Basis.CONTENT : Basis.HEADER;
         byte[] bytes = Approval.signedBytes(document.version(), proposal.id(), Laptop.INSURER, basis, List.of());

@@ -51,7 +51,8 @@ final class Laptop {
                                         Set.of(MEDICAL, BILLS, INSURES),
                                         "all(role:insurance, any(role:medical))")),
                 PolicyText.parse(SEAL_POLICY),
-                "embedded");
+                "embedded",
+                Map.of());
     }
 
     /** The same members with other sections. */
@@ -63,7 +64,8 @@ final class Laptop {
                 document.organizations(),
                 sections,
                 document.sealPolicy(),
-                document.ledger());
+                document.ledger(),
+                Map.of());
     }
 
     static SectionTerms terms(Set<Role> writers, Set<Role> readers, String policy) {

@@ -117,6 +117,7 @@ class PoliciesInForceTest {
                 new ContentReference(Digest.of(new byte[0]), new KeyId("00".repeat(32))),
                 policy,
                 Instant.EPOCH,
-                Laptop.nonce());
+                Laptop.nonce(),
+                Additions.NONE);
     }
 }

@@ -43,7 +43,8 @@ final class Words {
                 new ContentReference(new Digest(hex("22", 32)), new KeyId(hex("33", 32))),
                 "all(any(role:medical), any(role:billing, role:insurance))",
                 Instant.ofEpochMilli(1767225600000L),
-                new Nonce(hex("44", 16)));
+                new Nonce(hex("44", 16)),
+                Additions.NONE);
     }
 
     static Batch batch() {

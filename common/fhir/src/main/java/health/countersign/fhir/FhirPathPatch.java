@@ -7,14 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** A resource to which the operations of a FHIRPath Patch (hl7.org/fhir/R4/fhirpatch.html) are applied. */
-final class FhirPathPatch {
+record FhirPathPatch(Element resource) {
     private static final String VALUE = "value";
-
-    private final Element resource;
-
-    FhirPathPatch(Element resource) {
-        this.resource = resource;
-    }
 
     /** A value, and the field of JSON that holds it. */
     private record Given(String key, Value value) {}

@@ -49,12 +49,7 @@ final class Form {
     }
 
     static boolean isUri(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) <= ' ') {
-                return false;
-            }
-        }
-        return !text.isEmpty();
+        return !text.isEmpty() && text.chars().allMatch(c -> c > ' ');
     }
 
     static boolean isOid(String text) {

@@ -17,8 +17,6 @@ import java.util.stream.Collectors;
  * @param elements names such as {@code code}, or {@code Observation.code} for one type only; none for all
  */
 public record Subset(Summary summary, Set<String> elements) {
-    /** All of it. */
-    public static final Subset WHOLE = new Subset(Summary.FALSE, Set.of());
 
     private static final String TAGS = "http://terminology.hl7.org/CodeSystem/v3-ObservationValue";
     private static final String SUBSETTED = "SUBSETTED";

@@ -39,7 +39,8 @@ class SubsetTest {
         assertThat(optional(Summary.TRUE)).containsExactly("valueQuantity", "component");
         assertThat(optional(Summary.TEXT)).containsExactly("text");
         assertThat(optional(Summary.DATA)).containsExactly("extension", "valueQuantity", "note", "component");
-        assertThat(Subset.WHOLE.of("Observation", RESULT)).isEmpty();
+        assertThat(new Subset(Subset.Summary.FALSE, Set.of()).of("Observation", RESULT))
+                .isEmpty();
     }
 
     @Test

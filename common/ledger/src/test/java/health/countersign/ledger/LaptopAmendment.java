@@ -109,7 +109,8 @@ public final class LaptopAmendment {
                 List.copyOf(members.values()),
                 sections,
                 sealPolicy,
-                old.ledger());
+                old.ledger(),
+                Map.of());
         return new Amendment(document, chain, forms, contacts, List.of());
     }
 

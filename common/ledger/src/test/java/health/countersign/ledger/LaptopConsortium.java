@@ -1,5 +1,6 @@
 package health.countersign.ledger;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Basis;
 import health.countersign.domain.Batch;
@@ -157,7 +158,8 @@ public final class LaptopConsortium {
                 new ContentReference(Digest.of(new byte[] {2}), KeyId.of(new byte[32])),
                 clinical,
                 Instant.ofEpochMilli(1_767_225_600_000L),
-                Nonce.of(Arrays.copyOf(Ed25519.newSeed(), 16)));
+                Nonce.of(Arrays.copyOf(Ed25519.newSeed(), 16)),
+                Additions.NONE);
         Proposal proposal = new Proposal(header, key(author, "approval").sign(Proposal.signedBytes(header)));
         return new EndorsedChange(
                 proposal, List.of(approval(proposal, CLINIC), approval(proposal, INSURER)), List.of());
@@ -240,7 +242,8 @@ public final class LaptopConsortium {
                         Section.MEDICAL,
                                 new SectionTerms(Set.of(medical), Set.of(medical), PolicyText.parse(clinical))),
                 PolicyText.parse(sealPolicy),
-                "embedded");
+                "embedded",
+                Map.of());
     }
 
     private Organization organization(OrganizationId id) {

@@ -221,7 +221,7 @@ public final class LaptopEpoch {
                 rules.document().terms(Section.IDENTITY).orElseThrow().policy().text(),
                 Instant.ofEpochMilli(1_767_225_600_000L),
                 Nonce.of(Arrays.copyOf(Ed25519.newSeed(), 16)),
-                handover.map(Additions::of).orElse(Additions.NONE));
+                new Additions(handover, List.of(), List.of(), Optional.empty()));
     }
 
     /** A header of this version or an earlier one, approved by all its other parties with their keys of this one. */

@@ -21,10 +21,13 @@ import health.countersign.member.fhir.FhirSettings;
 import health.countersign.member.fhir.write.CardJoiner;
 import health.countersign.member.http.Certificates;
 import health.countersign.member.http.MemberApi;
+import health.countersign.member.http.ReadRecorder;
 import health.countersign.member.http.Scopes;
 import health.countersign.member.identity.ChangeWaiters;
+import health.countersign.member.identity.Chores;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.identity.Tools;
 import health.countersign.member.page.RecordPage;
 import health.countersign.member.reads.ReadsElsewhere;
 import health.countersign.member.regain.KeyHandler;
@@ -49,6 +52,7 @@ import health.countersign.member.view.LedgerView;
 import health.countersign.member.view.LogEnds;
 import health.countersign.member.view.LostOutcomeHandler;
 import health.countersign.member.view.OutcomeHandler;
+import health.countersign.member.view.ProposalReport;
 import health.countersign.platform.auth.Contacts;
 import health.countersign.platform.auth.Outbound;
 import health.countersign.platform.auth.OutboundClient;
@@ -69,6 +73,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -82,7 +87,7 @@ public final class Member {
      *
      * @param away a sentence for each part that is away now
      */
-    public record Tools(
+    public record Parts(
             Database database,
             EventLog log,
             Duration outcomesKept,
@@ -96,7 +101,7 @@ public final class Member {
 
     private final Vertx vertx;
     private final MemberIdentity self;
-    private final Tools tools;
+    private final Parts parts;
     private final StoreExecutor work;
     private final ReviewHandler reviews;
     private final SealHandler seals;
@@ -111,6 +116,7 @@ public final class Member {
     private final MemberApi api;
     private final FhirApi fhir;
     private final ChangeWaiters arrivals;
+    private final Chores chores;
     private final CatchUp catchUp;
     private final LogEnds logEnds;
     private final KeyHandler keys;
@@ -122,70 +128,60 @@ public final class Member {
     private final AttachmentHandler attachments;
     private EventConsumer consumer;
 
-    public Member(Vertx vertx, MemberIdentity self, RuleBook rules, Tools tools) {
+    public Member(Vertx vertx, MemberIdentity self, RuleBook rules, Parts parts) {
         this.vertx = vertx;
         this.self = self;
-        this.tools = tools;
-        this.work = new StoreExecutor(vertx, "member " + self.id(), tools.database());
-        this.arrivals = new ChangeWaiters(vertx, tools.away());
+        this.parts = parts;
+        this.work = new StoreExecutor(vertx, "member " + self.id(), parts.database());
+        this.arrivals = new ChangeWaiters(vertx, parts.away());
+        Tools tools = new Tools(vertx, work, parts.log(), parts.ledger(), arrivals, parts.clock());
         ParsedEntries resources = new ParsedEntries();
-        Author author = new Author(self, resources, tools.clock(), tools.log()::time);
-        LostOutcomes lost = new LostOutcomes(tools.outcomesKept());
-        this.reviewer = new Reviewer(self, rules, resources, lost, tools.clock());
-        this.time = new TimeHandler(self.id(), tools.log());
-        this.lostOutcomes = new LostOutcomeHandler(self, toolsForLostOutcomes(), time, lost);
+        Author author = new Author(self, resources, parts.clock(), parts.log()::time);
+        LostOutcomes lost = new LostOutcomes(parts.outcomesKept());
+        this.reviewer = new Reviewer(self, rules, resources, lost, parts.clock());
+        this.time = new TimeHandler(self.id(), parts.log());
+        this.lostOutcomes = new LostOutcomeHandler(self, tools, time, lost);
+        this.chores = new Chores(vertx);
         this.catchUp = new CatchUp(vertx, work, self.id());
-        this.logEnds = new LogEnds(tools.log(), self.document().lanes());
-        this.files = new AttachmentFiles(vertx, work, tools.attachments(), tools.clock());
-        this.receipts = new ReceiptHandler(vertx, self, work, tools.log(), files);
-        this.keys = new KeyHandler(
-                self, new KeyHandler.Tools(vertx, work, tools.log(), arrivals), reviewer, receipts::hear);
+        this.logEnds = new LogEnds(parts.log(), self.document().lanes());
+        this.files = new AttachmentFiles(vertx, work, parts.attachments(), parts.clock());
+        this.receipts = new ReceiptHandler(self, work, parts.log(), files);
+        this.keys = new KeyHandler(self, tools, reviewer, receipts::hear);
         AppliedLanes lanes = new AppliedLanes(work, self.document().lanes());
-        this.seals = new SealHandler(self, work, lanes, tools.log());
-        this.view = new LedgerView(self, new LedgerView.Tools(vertx, work, tools.ledger(), arrivals), lanes, seals);
-        this.reviews = new ReviewHandler(self, reviewer, work, tools.log(), arrivals, view::reach);
-        this.amendments = new AmendmentHandler(vertx, self, work, tools.log(), seals);
-        this.submitter = new Submitter(vertx, work, author, tools.log(), arrivals, seals::ledgerNanos);
-        Resubmitter resubmitter = new Resubmitter(self, author, tools.clock());
+        this.seals = new SealHandler(self, work, lanes, parts.log());
+        this.view = new LedgerView(self, tools, lanes, seals);
+        this.reviews = new ReviewHandler(self, reviewer, work, parts.log(), arrivals, view::reach);
+        this.amendments = new AmendmentHandler(vertx, self, work, parts.log(), seals);
+        this.submitter = new Submitter(vertx, work, author, parts.log(), arrivals, seals::ledgerNanos);
+        Resubmitter resubmitter = new Resubmitter(self, author, parts.clock());
         this.outcomes = new OutcomeHandler(work, arrivals, resubmitter, submitter, view::reach);
-        this.repeater = new Repeater(vertx, work, resubmitter, submitter);
-        this.joiner = new CardJoiner(vertx, self, work, submitter);
-        this.reminder = new Reminder(vertx, self, work, tools.log());
+        this.repeater = new Repeater(work, resubmitter, submitter);
+        this.joiner = new CardJoiner(self, work, submitter);
+        this.reminder = new Reminder(vertx, self, work, parts.log());
         this.contacts = new Contacts(self.id(), self::epoch);
-        this.attachments = new AttachmentHandler(self, toolsForAttachments(), reviewer, submitter);
-        MemberApi.SubmissionPipeline way = new MemberApi.SubmissionPipeline(
-                ClaimCitations.of(vertx, self, work, outbound(), Scopes.CITE), submitter);
-        FindingTexts sentences = new FindingTexts(rules.catalogue());
-        this.api = new MemberApi(insideOfApi(way, sentences));
-        this.fhir = new FhirApi(
-                new FhirApi.Dependencies(self, work, way, arrivals, tools.clock(), sentences, files), tools.fhir());
+        Optional<OutboundClient> others = outbound().map(way -> new OutboundClient(vertx, way, Scopes.ATTACHMENTS, 0));
+        this.attachments = new AttachmentHandler(self, tools, files, others, reviewer, submitter);
+        this.api = api(new ProposalReport(self, new FindingTexts(rules.catalogue())));
+        this.fhir = new FhirApi(api, parts.fhir());
     }
 
-    private LostOutcomeHandler.Tools toolsForLostOutcomes() {
-        return new LostOutcomeHandler.Tools(vertx, work, tools.log(), tools.ledger(), arrivals, tools.clock());
-    }
-
-    private AttachmentHandler.Tools toolsForAttachments() {
-        Optional<OutboundClient> client = outbound().map(way -> new OutboundClient(vertx, way, Scopes.ATTACHMENTS, 0));
-        return new AttachmentHandler.Tools(vertx, work, files, client, tools.clock());
-    }
-
-    private MemberApi.Dependencies insideOfApi(MemberApi.SubmissionPipeline way, FindingTexts sentences) {
-        MemberApi.Elsewhere elsewhere = new MemberApi.Elsewhere(
-                new ReadsElsewhere(vertx, outbound(), Scopes.READS),
-                new EmergencyElsewhere(vertx, outbound(), Scopes.EMERGENCY));
-        return new MemberApi.Dependencies(
+    private MemberApi api(ProposalReport reports) {
+        return new MemberApi(
                 self,
                 work,
-                way,
-                elsewhere,
+                new MemberApi.SubmissionPipeline(
+                        ClaimCitations.of(vertx, self, work, outbound(), Scopes.CITE), submitter),
+                new MemberApi.Elsewhere(
+                        new ReadsElsewhere(vertx, outbound(), Scopes.READS),
+                        new EmergencyElsewhere(vertx, outbound(), Scopes.EMERGENCY)),
                 arrivals,
-                tools.ledger(),
-                tools.clock(),
-                sentences,
+                parts.ledger(),
+                parts.clock(),
+                reports,
                 amendments,
-                tools.certificates(),
-                files);
+                parts.certificates(),
+                files,
+                new ReadRecorder(work, parts.clock()));
     }
 
     /**
@@ -194,12 +190,9 @@ public final class Member {
      */
     public Future<Void> start() {
         return fhir.start(vertx)
-                .compose(v -> work.read(session -> {
-                    self.recall(session);
-                    return null;
-                }))
-                .compose(v -> list())
-                .compose(v -> complete())
+                .compose(v -> work.check(self::recall))
+                .compose(v -> list(ResourceIndex::catchUp))
+                .compose(v -> list(ResourceIndex::complete))
                 .compose(v -> listMissing(Optional.empty()))
                 .compose(v -> {
                     Future<Void> answers =
@@ -209,35 +202,30 @@ public final class Member {
     }
 
     private Future<Void> follow() {
-        String group = "countersign." + self.id() + "." + tools.database().generation();
+        String group = "countersign." + self.id() + "." + parts.database().generation();
         Set<Topic> topics = Set.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.OUTCOMES);
         return view.start(new EpochWork())
                 .compose(v -> lostOutcomes.start())
-                .compose(v -> tools.log().consume(group, topics, new Handlers()))
-                .map(joined -> {
+                .compose(v -> parts.log().consume(group, topics, new Handlers()))
+                .onSuccess(joined -> {
                     consumer = joined;
                     logEnds.readBy(joined);
-                    repeater.start();
-                    joiner.start();
+                    repeater.start(chores);
+                    joiner.start(chores);
                     keys.start(group + ".keys", () -> catchUp.state() == CatchUp.State.CURRENT);
                     amendments.start();
-                    receipts.start();
+                    receipts.start(chores);
                     attachments.start();
-                    submitter.start();
+                    submitter.start(chores);
                     reminder.start(joined::lanes);
-                    return null;
-                });
+                })
+                .mapEmpty();
     }
 
     /** Entries that an earlier version of this program wrote are listed for FHIR clients before anybody asks. */
-    private Future<Void> list() {
-        return work.write(session -> new ResourceIndex(session, self.id()).catchUp())
-                .compose(more -> more ? list() : Future.succeededFuture());
-    }
-
-    private Future<Void> complete() {
-        return work.write(session -> new ResourceIndex(session, self.id()).complete())
-                .compose(more -> more ? complete() : Future.succeededFuture());
+    private Future<Void> list(Predicate<ResourceIndex> step) {
+        return work.write(session -> step.test(new ResourceIndex(session, self.id())))
+                .compose(more -> more ? list(step) : Future.succeededFuture());
     }
 
     private Future<Void> listMissing(Optional<ChangeId> after) {
@@ -266,7 +254,7 @@ public final class Member {
     }
 
     private Optional<Outbound> outbound() {
-        return tools.outbound().map(settings -> new Outbound(settings, contacts, tools.clock()));
+        return parts.outbound().map(settings -> new Outbound(settings, contacts, parts.clock()));
     }
 
     /** Whether the read model has what an answer needs. */
@@ -282,12 +270,11 @@ public final class Member {
     /** Begins nothing new and ends what is under way. */
     public Future<Void> stop() {
         catchUp.stop();
-        repeater.stop();
-        joiner.stop();
-        receipts.stop();
+        chores.stop();
+
         attachments.stop();
         reminder.stop();
-        submitter.stop();
+
         lostOutcomes.stop();
         view.stop();
         Future<Void> left = consumer == null ? Future.succeededFuture() : consumer.close();

@@ -156,12 +156,12 @@ public final class MemberVerticle extends VerticleBase {
                                 .compose(why ->
                                         why.map(Future::<Void>failedFuture).orElseGet(Future::succeededFuture)));
 
-        member = new Member(vertx, self, rules, tools());
+        member = new Member(vertx, self, rules, parts());
         return member;
     }
 
-    private Member.Tools tools() {
-        return new Member.Tools(
+    private Member.Parts parts() {
+        return new Member.Parts(
                 database,
                 log,
                 settings.kafka().retention(),

@@ -9,13 +9,16 @@ import health.countersign.member.card.ParsedEntries;
 import health.countersign.member.cite.ClaimCitations;
 import health.countersign.member.fhir.FhirApi;
 import health.countersign.member.fhir.FhirSettings;
+import health.countersign.member.http.MemberApi;
 import health.countersign.member.http.MemberApi.SubmissionPipeline;
+import health.countersign.member.http.ReadRecorder;
 import health.countersign.member.http.Scopes;
 import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.submit.Author;
 import health.countersign.member.submit.Submitter;
 import health.countersign.member.view.FindingTexts;
+import health.countersign.member.view.ProposalReport;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.LocalIssuer;
@@ -104,18 +107,24 @@ class FhirPatienceTest {
         };
         StoreExecutor work = new StoreExecutor(vertx, HOSPITAL.value(), house.database());
         ChangeWaiters arrivals = new ChangeWaiters(vertx, () -> Future.succeededFuture(away));
-        Author author = new Author(house.self(), new ParsedEntries(), signing);
+        Author author = new Author(house.self(), new ParsedEntries(), signing, () -> Instant.EPOCH);
         Submitter submitter = new Submitter(vertx, work, author, log, arrivals, () -> 0);
-        SubmissionPipeline way = new SubmissionPipeline(ClaimCitations.none(house.self(), work), submitter);
+        SubmissionPipeline way =
+                new SubmissionPipeline(ClaimCitations.of(vertx, house.self(), work, Optional.empty(), ""), submitter);
         return new FhirApi(
-                new FhirApi.Dependencies(
+                new MemberApi(
                         house.self(),
                         work,
                         way,
+                        null,
                         arrivals,
+                        null,
                         this::now,
-                        new FindingTexts(Map.of()),
-                        new AttachmentFiles(vertx, work, Optional.empty(), this::now)),
+                        new ProposalReport(house.self(), new FindingTexts(Map.of())),
+                        null,
+                        null,
+                        new AttachmentFiles(vertx, work, Optional.empty(), this::now),
+                        new ReadRecorder(work, this::now)),
                 Settings.of(FhirSettings.class, Map.of()));
     }
 

@@ -60,6 +60,7 @@ import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -220,8 +221,10 @@ final class Laptop {
         MemberIdentity self =
                 new MemberIdentity(id, founding.keys(id).ring(), founded.consortium(), Ed25519.preferred());
         try (Database database = Database.open(stores.apply(id))) {
-            Author author = new Author(self, new ParsedEntries(), WallClock.system());
-            return database.write(session -> author.sign(session, submission)).get();
+            Author author = new Author(self, new ParsedEntries(), WallClock.system(), () -> Instant.EPOCH);
+            return database.write(session ->
+                            author.sign(session, List.of(submission), true).get(0))
+                    .get();
         }
     }
 
@@ -232,7 +235,7 @@ final class Laptop {
 
     private static RuleBook rules() {
         RuleSettings settings = RuleSettings.defaults();
-        return RuleBook.of(SharedRules.all(settings), settings);
+        return RuleBook.of(settings, SharedRules.all(settings));
     }
 
     private MemberSettings settings(OrganizationId id) {

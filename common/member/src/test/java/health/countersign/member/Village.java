@@ -71,7 +71,8 @@ public final class Village implements AutoCloseable {
 
         /** Signs a submission, as if the log had taken it. */
         public ProposalSubmitted sign(Submission submission) {
-            return signed(write(session -> author.sign(session, submission)));
+            return signed(write(
+                    session -> author.sign(session, List.of(submission), true).get(0)));
         }
 
         /** Signs what may refer to something that is nowhere. */
@@ -131,13 +132,13 @@ public final class Village implements AutoCloseable {
 
     private House build(OrganizationId id) throws Exception {
         RuleSettings settings = RuleSettings.defaults();
-        RuleBook rules = RuleBook.of(SharedRules.all(settings), settings);
+        RuleBook rules = RuleBook.of(settings, SharedRules.all(settings));
         MemberIdentity self = new MemberIdentity(id, founding.keys(id).ring(), founded.consortium(), ED25519);
         ParsedEntries resources = new ParsedEntries();
         House house = new House(
                 self,
                 Database.open(stores.apply(id)),
-                new Author(self, resources, InstantSource.fixed(NOW)),
+                new Author(self, resources, InstantSource.fixed(NOW), () -> Instant.EPOCH),
                 new Reviewer(self, rules, resources, new LostOutcomes(Duration.ZERO), InstantSource.fixed(NOW)));
         houses.put(id.value(), house);
         return house;
@@ -175,7 +176,8 @@ public final class Village implements AutoCloseable {
                 List.copyOf(next.values()),
                 before.sections(),
                 Agreement.majority(next.keySet()),
-                before.ledger());
+                before.ledger(),
+                Map.of());
         Amendment amendment = new Amendment(document, Optional.empty(), Form.known(), List.of(), List.of());
         houses.values().forEach(house -> enter(house, amendment));
     }
@@ -262,7 +264,8 @@ public final class Village implements AutoCloseable {
                 List.of(),
                 Map.of(),
                 Set.of(),
-                Duration.ofHours(1));
+                Duration.ofHours(1),
+                Optional.empty());
     }
 
     public static Submission change(CardId card, Content.Entry... entries) {
@@ -277,7 +280,8 @@ public final class Village implements AutoCloseable {
                 List.of(),
                 Map.of(),
                 Set.of(),
-                Duration.ofHours(1));
+                Duration.ofHours(1),
+                Optional.empty());
     }
 
     public static Content.Entry patient() {

@@ -76,8 +76,7 @@ final class EventsApi {
             return;
         }
         Optional<Ticket> returns = returning(context, ticket);
-        Ticket known = returns.or(() -> tickets.redeem(ticket))
-                .orElseThrow(() -> Problems.unauthenticated().exception());
+        Ticket known = returns.or(() -> tickets.redeem(ticket)).orElseThrow(Problems::unauthenticated);
         context.put(Ticket.class.getName(), known);
         context.put(RETURNS, returns.isPresent());
         context.next();
@@ -113,8 +112,7 @@ final class EventsApi {
         streams.entitlement().requireMember(subscriber);
         String origin = context.request().getHeader("origin");
         if (!limits.allow(origin, String.valueOf(context.request().authority()))) {
-            throw Problems.forbidden("Connections from this origin are not allowed.")
-                    .exception();
+            throw Problems.forbidden("Connections from this origin are not allowed.");
         }
         if (origin != null) {
             // Else the browser keeps the stream from a page of another origin.

@@ -54,14 +54,14 @@ record ReadsApi(Vertx vertx, Entitlement entitlement, ReadsFile file, StreamReco
         try {
             return new CardId(String.valueOf(context.request().getParam("card")));
         } catch (IllegalArgumentException e) {
-            throw Problems.malformed("'card' must be the id of a card.").exception();
+            throw Problems.malformed("'card' must be the id of a card.");
         }
     }
 
     private static long after(RoutingContext context) {
         String after = context.request().getParam("after", "0");
         if (!after.matches("\\d{1,18}")) {
-            throw Problems.malformed("'after' must be the number of a read.").exception();
+            throw Problems.malformed("'after' must be the number of a read.");
         }
         return Long.parseLong(after);
     }

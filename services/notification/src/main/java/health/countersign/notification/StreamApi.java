@@ -75,8 +75,7 @@ final class StreamApi {
     void upgrade(RoutingContext context) {
         HttpServerRequest request = context.request();
         if (!limits.allow(request.getHeader("origin"), String.valueOf(request.authority()))) {
-            throw Problems.forbidden("Connections from this origin are not allowed.")
-                    .exception();
+            throw Problems.forbidden("Connections from this origin are not allowed.");
         }
         if (connections() >= limits.connections()) {
             throw StreamProblems.full().exception();

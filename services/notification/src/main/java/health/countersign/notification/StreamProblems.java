@@ -51,12 +51,14 @@ record StreamProblems(CursorCodec cursors) {
                     .with(List.of(new RequestViolation(malformed.pointer(), "filter")));
         }
         if (failure instanceof MalformedJsonException) {
-            return Problems.malformed("A message must be one JSON object.");
+            return Problems.malformed("A message must be one JSON object.").problem();
         }
-        return Problems.unavailable("The event log is unavailable. Try again later.");
+        return Problems.unavailable("The event log is unavailable. Try again later.")
+                .problem();
     }
 
     static Problem full() {
-        return Problems.unavailable("This service has reached its limit of open streams. Try again later.");
+        return Problems.unavailable("This service has reached its limit of open streams. Try again later.")
+                .problem();
     }
 }

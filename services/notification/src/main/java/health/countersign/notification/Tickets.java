@@ -2,10 +2,11 @@ package health.countersign.notification;
 
 import health.countersign.domain.Base64Url;
 import health.countersign.domain.OrganizationId;
-import health.countersign.notification.cursor.AesGcm;
 import health.countersign.notification.cursor.CursorCodec;
 import health.countersign.notification.stream.Reader;
+import health.countersign.platform.AesGcm;
 import health.countersign.platform.auth.Caller;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -60,7 +61,7 @@ final class Tickets {
                 .put("scopes", new JsonArray(List.copyOf(caller.scopes())))
                 .put("purpose", reader.purpose().orElse(null))
                 .put("issued", now().toEpochMilli());
-        return Base64Url.encode(key.encrypt(content, ""));
+        return Base64Url.encode(key.encrypt(content.toBuffer().getBytes(), ""));
     }
 
     /** The ticket, the first time that it is shown here and while it lives. */
@@ -77,7 +78,7 @@ final class Tickets {
     Optional<Ticket> read(String text) {
         try {
             return key.decrypt(Base64Url.decode(text), "")
-                    .map(content -> ticket(text, content))
+                    .map(content -> ticket(text, Buffer.buffer(content).toJsonObject()))
                     .filter(ticket -> now().isBefore(end(ticket)));
         } catch (IllegalArgumentException notOurs) {
             return Optional.empty();

@@ -102,7 +102,8 @@ public final class Cast {
                 List.copyOf(members.values()),
                 document().sections(),
                 PolicyText.parse(sealPolicy),
-                document().ledger());
+                document().ledger(),
+                Map.of());
         Amendment amendment = new Amendment(document, Optional.empty(), Form.known(), List.of(), List.of());
         List<Consortium.MemberSignature> signatures = members.keySet().stream()
                 .flatMap(id -> Stream.of(keys, next)
@@ -192,7 +193,8 @@ public final class Cast {
                         Section.INSURANCE, terms(roles("insurance"), all, "all(role:billing, any(role:medical))"),
                         Section.CONSENT, terms(medical, all, CLINICAL)),
                 PolicyText.parse("3 of (lakeside, meridian, northstar, riverside, st-mary)"),
-                "embedded");
+                "embedded",
+                Map.of());
     }
 
     private static SectionTerms terms(Set<Role> writers, Set<Role> readers, String policy) {

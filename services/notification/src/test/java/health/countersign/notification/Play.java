@@ -102,7 +102,7 @@ public final class Play {
                 cast.document().terms(section).orElseThrow().policy().text(),
                 DEADLINE,
                 Nonce.of(nonce),
-                handover.map(Additions::of).orElse(Additions.NONE));
+                new Additions(handover, List.of(), List.of(), Optional.empty()));
         return new Proposal(header, cast.key(author, "approval").sign(Proposal.signedBytes(header)));
     }
 

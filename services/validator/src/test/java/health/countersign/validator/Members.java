@@ -1,5 +1,6 @@
 package health.countersign.validator;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
 import health.countersign.domain.Basis;
@@ -80,7 +81,8 @@ public final class Members {
                 organizations,
                 sections(),
                 PolicyText.parse("3 of (billing-office, clinic, hospital-north, hospital-south, insurer)"),
-                "test");
+                "test",
+                Map.of());
         transactions = new LaneTransactions(document);
         for (int lane = 0; lane < lanes; lane++) {
             geneses.add(genesis(lane));
@@ -191,7 +193,8 @@ public final class Members {
                 new ContentReference(Digest.of(seed("ciphertext" + nonces)), KeyId.of(seed("key"))),
                 document().terms(section).orElseThrow().policy().text(),
                 deadline,
-                Nonce.of(Arrays.copyOf(seed("nonce" + nonces++), 16)));
+                Nonce.of(Arrays.copyOf(seed("nonce" + nonces++), 16)),
+                Additions.NONE);
         return sign(header);
     }
 
@@ -210,7 +213,8 @@ public final class Members {
                 header.content(),
                 header.policy(),
                 header.deadline(),
-                header.nonce()));
+                header.nonce(),
+                Additions.NONE));
     }
 
     private Proposal sign(Header header) {

@@ -39,16 +39,8 @@ public final class CardKeys {
 
     /** Where all on a card is listed that can meet a criterion, and perhaps more; empty if that is not listed. */
     public static Optional<List<Range>> of(String card, String type, Criterion criterion) {
-        if (!isWhat(criterion.parameter()) || !criterion.modifier().isEmpty()) {
-            return Optional.empty();
-        }
-        List<Optional<Range>> ranges =
-                criterion.values().stream().map(SearchKeys::token).toList();
-        return ranges.stream().allMatch(Optional::isPresent)
-                ? Optional.of(ranges.stream()
-                        .flatMap(Optional::stream)
-                        .map(range -> range.after(begin(card, type, criterion.parameter())))
-                        .toList())
+        return isWhat(criterion.parameter()) && criterion.modifier().isEmpty()
+                ? Range.all(criterion, SearchKeys::token, begin(card, type, criterion.parameter()))
                 : Optional.empty();
     }
 

@@ -16,19 +16,8 @@ import java.util.function.UnaryOperator;
  */
 public record Criterion(SearchParameter parameter, String modifier, List<String> values) implements Filter {
     private static final String MISSING = "missing";
-    private static final Map<Kind, Set<String>> MODIFIERS = Map.of(
-            Kind.TOKEN,
-            Set.of("not"),
-            Kind.STRING,
-            Set.of("exact", "contains"),
-            Kind.DATE,
-            Set.of(),
-            Kind.QUANTITY,
-            Set.of(),
-            Kind.URI,
-            Set.of(),
-            Kind.REFERENCE,
-            Set.of());
+    private static final Map<Kind, Set<String>> MODIFIERS =
+            Map.of(Kind.TOKEN, Set.of("not"), Kind.STRING, Set.of("exact", "contains"));
 
     public Criterion {
         values = List.copyOf(values);
@@ -68,7 +57,7 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
     }
 
     private boolean isKnown() {
-        return MODIFIERS.get(parameter.kind()).contains(modifier)
+        return MODIFIERS.getOrDefault(parameter.kind(), Set.of()).contains(modifier)
                 || (parameter.kind() == Kind.REFERENCE
                         && SearchTable.r4().types().contains(modifier));
     }

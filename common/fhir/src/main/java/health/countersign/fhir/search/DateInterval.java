@@ -78,8 +78,7 @@ public record DateInterval(long low, long high) {
         }
         JsonNode events = element.path("event");
         if (events.isArray()) {
-            return Stream.iterate(0, place -> place < events.size(), place -> place + 1)
-                    .flatMap(place -> in(events.path(place)));
+            return events.valueStream().flatMap(DateInterval::in);
         }
         JsonNode bounds = element.path("repeat").path("boundsPeriod");
         return period(bounds.isObject() ? bounds : element).stream();

@@ -38,9 +38,13 @@ public final class SearchKeys {
             return new Range(text, text + LAST);
         }
 
-        /** The same texts with another one before them. */
-        Range after(String text) {
-            return new Range(text + begin, text + end);
+        /** One for each value of a criterion, with a text before it; empty unless each has one. */
+        static Optional<List<Range>> all(Criterion criterion, Function<String, Optional<Range>> range, String before) {
+            List<Range> ranges = criterion.values().stream()
+                    .flatMap(value -> range.apply(value).stream())
+                    .map(found -> new Range(before + found.begin, before + found.end))
+                    .toList();
+            return ranges.size() == criterion.values().size() ? Optional.of(ranges) : Optional.empty();
         }
     }
 
@@ -78,14 +82,7 @@ public final class SearchKeys {
                     case DATE -> SearchKeys::date;
                     default -> value -> Optional.of(Range.beginning(SearchText.folded(SearchText.plain(value))));
                 };
-        List<Optional<Range>> ranges = criterion.values().stream().map(range).toList();
-        String begin = begin(type, parameter);
-        return ranges.stream().allMatch(Optional::isPresent)
-                ? Optional.of(ranges.stream()
-                        .flatMap(Optional::stream)
-                        .map(found -> found.after(begin))
-                        .toList())
-                : Optional.empty();
+        return Range.all(criterion, range, begin(type, parameter));
     }
 
     private static boolean isListed(String type, SearchParameter parameter) {

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Everything by which one resource can be found, as one text: a line {@code parameter=value} for each value. A token is
@@ -111,7 +110,7 @@ public record SearchValues(String text) {
         }
         JsonNode codings = node.path("coding");
         if (codings.isArray()) {
-            return StreamSupport.stream(codings.spliterator(), false).flatMap(SearchValues::tokens);
+            return codings.valueStream().flatMap(SearchValues::tokens);
         }
         String code = node.path("code").asText(node.path("value").asText(""));
         return code.isEmpty()
@@ -144,7 +143,7 @@ public record SearchValues(String text) {
                 ? node.properties().stream()
                         .filter(field -> !NOT_TEXT.contains(field.getKey()))
                         .flatMap(field -> strings(field.getValue()))
-                : StreamSupport.stream(node.spliterator(), false).flatMap(SearchValues::strings);
+                : node.valueStream().flatMap(SearchValues::strings);
     }
 
     /** What is too long to be kept is known by its digest. */

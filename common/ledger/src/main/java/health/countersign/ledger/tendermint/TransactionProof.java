@@ -66,9 +66,9 @@ public record TransactionProof(
                         fields.integer("block"),
                         fields.integer("index"),
                         fields.string("transaction"),
-                        fields.list("data", hex -> new Digest((String) hex)),
+                        fields.values("data", Digest::new),
                         fields.object("result", Result::of),
-                        fields.list("results", hex -> new Digest((String) hex))));
+                        fields.values("results", Digest::new)));
     }
 
     /** The proof as it stands in a pack. */

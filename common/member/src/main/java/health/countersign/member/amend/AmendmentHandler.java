@@ -129,7 +129,8 @@ public final class AmendmentHandler {
 
     private static Problem noTopic() {
         return Problems.unavailable("Kafka is away, or this service may not use the topic " + Topic.CONSORTIUM.wire()
-                + ". Its operator gives the rights with 'countersign topics create --rights'.");
+                        + ". Its operator gives the rights with 'countersign topics create --rights'.")
+                .problem();
     }
 
     /** The draft of an epoch that waits for seals on a lane, if this copy of the service has seen one. */

@@ -23,7 +23,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reviews what comes in the log, and sends all answers to one poll of a lane together. */
-public final class ReviewHandler {
+public record ReviewHandler(
+        MemberIdentity self,
+        Reviewer reviewer,
+        StoreExecutor work,
+        EventLog log,
+        ChangeWaiters arrivals,
+        LedgerEnds ledger) {
     /** Reviews in one piece of work of the writer; submissions wait that long at most. */
     private static final int PIECE = 50;
 
@@ -31,30 +37,6 @@ public final class ReviewHandler {
     private static final Duration NODES_DIFFER = Duration.ofSeconds(5);
 
     private static final long AGAIN_MILLIS = 500;
-
-    private final MemberIdentity self;
-    private final LedgerEnds ledger;
-    private final Reviewer reviewer;
-    private final ProposalIntegrity soundness;
-    private final StoreExecutor work;
-    private final EventLog log;
-    private final ChangeWaiters arrivals;
-
-    public ReviewHandler(
-            MemberIdentity self,
-            Reviewer reviewer,
-            StoreExecutor work,
-            EventLog log,
-            ChangeWaiters arrivals,
-            LedgerEnds ledger) {
-        this.ledger = ledger;
-        this.self = self;
-        this.reviewer = reviewer;
-        this.soundness = new ProposalIntegrity(self);
-        this.work = work;
-        this.log = log;
-        this.arrivals = arrivals;
-    }
 
     /** Takes in and answers the proposals of a poll; answers are kept before they are sent. */
     public Future<Void> handle(LanePoll poll) {
@@ -129,7 +111,7 @@ public final class ReviewHandler {
         if (!(event instanceof ProposalSubmitted submitted)) {
             throw new PoisonException(recorded.position(), "event-misplaced");
         }
-        soundness.violation(submitted, lane).ifPresent(violation -> {
+        new ProposalIntegrity(self).violation(submitted, lane).ifPresent(violation -> {
             throw new PoisonException(recorded.position(), violation);
         });
         return submitted;

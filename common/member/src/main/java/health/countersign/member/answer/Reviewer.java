@@ -5,7 +5,6 @@ import health.countersign.domain.Basis;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Finding;
@@ -21,7 +20,6 @@ import health.countersign.member.card.ParsedEntries;
 import health.countersign.member.card.ReadResult;
 import health.countersign.member.card.RefusalReason;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.review.ReviewVerdict;
 import health.countersign.member.review.RuleBook;
 import health.countersign.member.store.engine.Session;
@@ -308,8 +306,10 @@ public final class Reviewer {
         }
         Optional<Answer> answer = self.keys(rules(session, proposal.header()).epoch())
                 .map(keys -> verdict.approves()
-                        ? approval(keys, proposal, basis, limited(verdict.remarks()))
-                        : refusal(keys, proposal, limited(verdict.refusals())));
+                        ? self.approve(
+                                keys, proposal.header().consortium(), proposal.id(), basis, limited(verdict.remarks()))
+                        : self.refuse(
+                                keys, proposal.header().consortium(), proposal.id(), limited(verdict.refusals())));
         answer.ifPresent(new Answers(session)::addOwn);
         return answer;
     }
@@ -317,18 +317,6 @@ public final class Reviewer {
     /** Every other party answers; whose answers decide is for the policy to say. */
     private boolean answers(Header header) {
         return self.epoch().mayAnswer(header, self.id());
-    }
-
-    private Answer approval(OrganizationKeys keys, Proposal proposal, Basis basis, List<Finding> remarks) {
-        ConsortiumVersion version = proposal.header().consortium();
-        byte[] bytes = Answer.Approval.signedBytes(version, proposal.id(), self.id(), basis, remarks);
-        return new Answer.Approval(proposal.id(), self.id(), basis, remarks, self.sign(keys, bytes));
-    }
-
-    private Answer refusal(OrganizationKeys keys, Proposal proposal, List<Finding> reasons) {
-        ConsortiumVersion version = proposal.header().consortium();
-        byte[] bytes = Answer.Refusal.signedBytes(version, proposal.id(), self.id(), reasons);
-        return new Answer.Refusal(proposal.id(), self.id(), reasons, self.sign(keys, bytes));
     }
 
     private static List<Finding> limited(List<Finding> findings) {

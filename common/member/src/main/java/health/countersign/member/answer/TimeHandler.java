@@ -16,17 +16,9 @@ import org.slf4j.LoggerFactory;
  * Tells the time where the validator asks for it: the log's own, by an event among the answers, which only members may
  * write. What several members say does no harm.
  */
-public final class TimeHandler {
+public record TimeHandler(OrganizationId self, EventLog log) {
     private static final int FIRST_LANE = 0;
     private static final Logger LOG = LoggerFactory.getLogger(TimeHandler.class);
-
-    private final OrganizationId self;
-    private final EventLog log;
-
-    public TimeHandler(OrganizationId self, EventLog log) {
-        this.self = self;
-        this.log = log;
-    }
 
     /** The log's own time: when it took a record that says nothing else. */
     public Future<Instant> now() {

@@ -8,7 +8,9 @@ import health.countersign.member.store.engine.AttachmentSettings;
 import health.countersign.member.store.entry.Attachments;
 import health.countersign.member.store.entry.Attachments.State;
 import health.countersign.member.store.entry.LooseFiles;
+import health.countersign.platform.InTurn;
 import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -22,12 +24,14 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.commons.io.function.IOFunction;
 import org.apache.commons.io.function.IORunnable;
 import org.slf4j.Logger;
@@ -63,7 +67,7 @@ public final class AttachmentFiles {
     }
 
     /** The answer to a file beyond {@link Attachment#MAX_BYTES}. */
-    public static Problem tooLarge() {
+    public static ProblemException tooLarge() {
         return Problems.tooLarge("A Binary can have at most 100 MiB.");
     }
 
@@ -77,13 +81,12 @@ public final class AttachmentFiles {
         return work.compute(() ->
                         Digest.of(secret.array(), Digest.of(plain).bytes(), request.getBytes(StandardCharsets.UTF_8)))
                 .compose(key -> keep(Bytes.of(key.bytes()), taker -> {
-                    Future<Void> taken = Future.succeededFuture();
-                    for (int at = 0; at < plain.length; at += FileCipher.PIECE) {
-                        int from = at;
-                        taken = taken.compose(v -> taker.apply(
-                                Arrays.copyOfRange(plain, from, Math.min(plain.length, from + FileCipher.PIECE))));
-                    }
-                    return taken;
+                    List<Integer> starts = Stream.iterate(0, at -> at < plain.length, at -> at + FileCipher.PIECE)
+                            .toList();
+                    return InTurn.each(
+                            starts,
+                            at -> taker.apply(
+                                    Arrays.copyOfRange(plain, at, Math.min(plain.length, at + FileCipher.PIECE))));
                 }));
     }
 
@@ -96,8 +99,7 @@ public final class AttachmentFiles {
                     file.add(cipher.encrypt(piece));
                 }))
                 .compose(v -> plain.bytes() == 0
-                        ? Future.failedFuture(
-                                Problems.malformed("The Binary is empty.").exception())
+                        ? Future.failedFuture(Problems.malformed("The Binary is empty."))
                         : call(() -> new Attachment(plain.bytes(), plain.end(), file.keep(Optional.empty()), key)))
                 .eventually(() -> run(file::close))
                 .recover(AttachmentFiles::storeFailed)
@@ -205,8 +207,7 @@ public final class AttachmentFiles {
             return Future.failedFuture(failure);
         }
         LOG.atWarn().addKeyValue("failure", failure.toString()).log("failed to keep or read the file of an attachment");
-        return Future.failedFuture(Problems.unavailable("The store of attachments fails. Try again later.")
-                .exception());
+        return Future.failedFuture(Problems.unavailable("The store of attachments fails. Try again later."));
     }
 
     private Future<Void> run(IORunnable step) {

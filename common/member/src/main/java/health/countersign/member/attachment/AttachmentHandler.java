@@ -7,8 +7,10 @@ import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.answer.Reviewer;
 import health.countersign.member.content.Attachment;
+import health.countersign.member.identity.Chores;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.identity.Tools;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.entry.Attachments;
 import health.countersign.member.store.entry.Attachments.Row;
@@ -21,10 +23,8 @@ import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.auth.OutboundClient;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -51,25 +51,28 @@ public final class AttachmentHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(AttachmentHandler.class);
 
-    /** What an organization works with; without a client nobody can be asked. */
-    public record Tools(
-            Vertx vertx,
-            StoreExecutor work,
-            AttachmentFiles files,
-            Optional<OutboundClient> client,
-            InstantSource clock) {}
-
     private final MemberIdentity self;
     private final Tools tools;
     private final StoreExecutor work;
     private final Reviewer reviewer;
     private final Submitter submitter;
+    private final AttachmentFiles files;
+    private final Optional<OutboundClient> client;
     private final Set<Digest> underWay = new HashSet<>();
     private final List<Long> timers = new ArrayList<>();
 
-    public AttachmentHandler(MemberIdentity self, Tools tools, Reviewer reviewer, Submitter submitter) {
+    /** @param client without one nobody can be asked */
+    public AttachmentHandler(
+            MemberIdentity self,
+            Tools tools,
+            AttachmentFiles files,
+            Optional<OutboundClient> client,
+            Reviewer reviewer,
+            Submitter submitter) {
         this.self = self;
         this.tools = tools;
+        this.files = files;
+        this.client = client;
         this.work = tools.work();
         this.reviewer = reviewer;
         this.submitter = submitter;
@@ -92,8 +95,7 @@ public final class AttachmentHandler {
         if (timers.isEmpty() || underWay.size() == AT_ONCE || !self.epoch().allows(Form.ATTACHMENTS)) {
             return;
         }
-        work.read(session -> new Attachments(session)
-                        .wanted(tools.clock().instant(), tools.files().areKept(), 2 * AT_ONCE))
+        work.read(session -> new Attachments(session).wanted(tools.clock().instant(), files.areKept(), 2 * AT_ONCE))
                 .onSuccess(rows -> rows.forEach(this::begin))
                 .onFailure(AttachmentHandler::failed);
     }
@@ -101,8 +103,7 @@ public final class AttachmentHandler {
     private void begin(Row row) {
         Digest file = row.attachment().file();
         if (underWay.size() < AT_ONCE && underWay.add(file)) {
-            tools.files()
-                    .check(row.attachment())
+            files.check(row.attachment())
                     .compose(state -> state == State.WANTED ? fetch(row) : Future.succeededFuture(state))
                     .compose(state -> settle(row, state), failure -> postpone(row, failure))
                     .onComplete(either -> underWay.remove(file))
@@ -119,19 +120,15 @@ public final class AttachmentHandler {
                     }
                     return fetched;
                 })
-                .compose(v -> tools.files().check(row.attachment()))
+                .compose(v -> files.check(row.attachment()))
                 .compose(state -> state == State.WANTED
                         ? Future.failedFuture("the store did not keep it")
                         : Future.succeededFuture(state));
     }
 
     private Future<Void> fetch(Attachment attachment, OrganizationId source) {
-        return tools.client()
-                .orElseThrow()
-                .download(
-                        source,
-                        "/v1/attachments/" + attachment.file(),
-                        bytes -> tools.files().receive(attachment, bytes))
+        return client.orElseThrow()
+                .download(source, "/v1/attachments/" + attachment.file(), bytes -> files.receive(attachment, bytes))
                 .recover(failure -> Future.failedFuture(source + ": " + failure.getMessage()));
     }
 
@@ -149,8 +146,7 @@ public final class AttachmentHandler {
                 .flatMap(some -> some)
                 .distinct()
                 .filter(other -> !other.equals(self.id()) && self.document().reads(other, header.section()))
-                .filter(other ->
-                        tools.client().filter(client -> client.knows(other)).isPresent())
+                .filter(other -> client.filter(known -> known.knows(other)).isPresent())
                 .toList();
         return IntStream.range(0, Math.min(SOURCES_AT_A_TIME, all.size()))
                 .mapToObj(turn -> all.get((row.tries() * SOURCES_AT_A_TIME + turn) % all.size()))
@@ -194,14 +190,12 @@ public final class AttachmentHandler {
         if (self.epoch().allows(Form.ATTACHMENTS)) {
             work.changePatiently(session -> new Attachments(session)
                             .release(tools.clock().instant().minus(AFTER_DEADLINE)))
-                    .compose(v -> tools.files().sweep())
+                    .compose(v -> files.sweep())
                     .onFailure(AttachmentHandler::failed);
         }
     }
 
     private static void failed(Throwable failure) {
-        LOG.atWarn()
-                .addKeyValue("failure", failure.getClass().getSimpleName())
-                .log("failed to see to attachments; retrying later");
+        Chores.failed("see to attachments", failure);
     }
 }

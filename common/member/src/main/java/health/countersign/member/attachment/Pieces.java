@@ -39,7 +39,7 @@ final class Pieces {
     private void add(Buffer more) {
         bytes += more.length();
         if (bytes > most) {
-            done.tryFail(AttachmentFiles.tooLarge().exception());
+            done.tryFail(AttachmentFiles.tooLarge());
         }
         if (done.future().isComplete()) {
             return;

@@ -125,7 +125,7 @@ public record Consents(MemberIdentity self, Session session, CardId card) {
     }
 
     private Set<OrganizationId> readers(Stored consent, Predicate<Permit> holds) {
-        return given(List.of(FhirJson.read(consent.body().array())), holds);
+        return given(List.of(FhirJson.read(consent.body())), holds);
     }
 
     private Set<OrganizationId> given(List<JsonNode> resources, Predicate<Permit> holds) {

@@ -22,7 +22,7 @@ public final class ParsedEntries {
     }
 
     private static CardEntry parse(Stored stored) {
-        JsonNode resource = FhirJson.read(stored.body().array());
+        JsonNode resource = FhirJson.read(stored.body());
         return new CardEntry(stored.type(), stored.id(), resource, stored.section(), Optional.of(stored.change()));
     }
 }

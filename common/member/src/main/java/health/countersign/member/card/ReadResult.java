@@ -4,9 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.member.content.Content;
 import health.countersign.member.keys.SectionKeys;
 import java.util.List;
+import java.util.Optional;
 
 /** What came of reading a change's content. */
 public sealed interface ReadResult {
+    default Optional<Opened> opened() {
+        return this instanceof Opened opened ? Optional.of(opened) : Optional.empty();
+    }
+
     /** Decrypted, well-formed, and what the header commits to; whether it is right is for the rules. */
     record Opened(Content content, List<JsonNode> resources, SectionKeys keys) implements ReadResult {}
 

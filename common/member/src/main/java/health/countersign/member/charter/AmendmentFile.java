@@ -60,9 +60,7 @@ public record AmendmentFile(History history, Amendment amendment, Optional<Intro
             Consortium founded = ConsortiumFile.of(CanonicalJson.bytes(fields.raw("consortium")), verifier);
             History history = History.of(founded, fields.list("earlier", Amendment::of), verifier);
             Amendment amendment = fields.object(KIND, Amendment::of);
-            Optional<Introduction> introduction = fields.has(INTRODUCTION)
-                    ? Optional.of(fields.object(INTRODUCTION, Introduction::of))
-                    : Optional.empty();
+            Optional<Introduction> introduction = fields.ifThere(INTRODUCTION, Introduction::of);
             if (!introduction.stream().allMatch(each -> each.verifies(history.latest(), amendment, verifier))) {
                 throw new IllegalArgumentException("the addresses in it are not those that a member signed");
             }

@@ -181,7 +181,8 @@ public final class Drafting {
                     List.copyOf(members.values()),
                     sections,
                     seal.orElseGet(this::usualSeal),
-                    old.ledger());
+                    old.ledger(),
+                    Map.of());
         } catch (IllegalArgumentException unfit) {
             throw new FoundingException(
                     "the terms would not fit the members: %s. Change that policy in the same amendment"

@@ -6,7 +6,6 @@ import health.countersign.member.review.resource.FoundReference;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** For which visit a claim names care or a diagnosis: whoever is asked for a citation of it records that. */
 final class BilledVisit {
@@ -46,6 +45,6 @@ final class BilledVisit {
     }
 
     private static Stream<JsonNode> elements(JsonNode list) {
-        return StreamSupport.stream(list.spliterator(), false);
+        return list.valueStream();
     }
 }

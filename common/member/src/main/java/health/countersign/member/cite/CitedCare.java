@@ -15,7 +15,7 @@ import health.countersign.member.store.entry.Resource;
 import health.countersign.member.store.entry.ResourceIndex;
 import health.countersign.member.store.ledger.Changes;
 import health.countersign.member.submit.Submission;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,16 +27,8 @@ import java.util.stream.Collectors;
  * Completes claims of an organization that reads no care by what their citations tell: on which card of the person the
  * care is, and which ids it has there.
  */
-final class CitedCare {
+record CitedCare(Session session) {
     private static final String PATIENT = "Patient";
-
-    private final Changes changes;
-    private final JoinedCards joined;
-
-    CitedCare(Session session) {
-        this.changes = new Changes(session);
-        this.joined = new JoinedCards(session);
-    }
 
     /** The claims on the card of the care that they bill, with references as they count there. */
     Submission complete(Submission claims) {
@@ -44,7 +36,8 @@ final class CitedCare {
         Map<String, String> references = new HashMap<>();
         claims.citations().forEach(citation -> names(card, citation, references));
         if (!card.equals(claims.card())) {
-            String patient = joined.patient(card).map(Resource::id).orElseThrow();
+            String patient =
+                    new JoinedCards(session).patient(card).map(Resource::id).orElseThrow();
             claims.resources()
                     .forEach(claim ->
                             references.put(claim.at("/patient/reference").asText(), PATIENT + "/" + patient));
@@ -63,22 +56,23 @@ final class CitedCare {
                 claims.citations(),
                 claims.bases(),
                 claims.requires(),
-                claims.deadline());
+                claims.deadline(),
+                claims.handover());
     }
 
     private CardId card(Submission claims) {
-        Set<CardId> all = joined.of(claims.card());
+        Set<CardId> all = new JoinedCards(session).of(claims.card());
         Set<CardId> cited = claims.citations().stream()
-                .flatMap(citation -> all.stream().filter(card -> changes.committed(citation.change(), card)))
+                .flatMap(citation ->
+                        all.stream().filter(card -> new Changes(session).committed(citation.change(), card)))
                 .collect(Collectors.toCollection(HashSet::new));
         if (cited.size() > 1
                 || (!claims.bases().isEmpty() && !Set.of(claims.card()).containsAll(cited))) {
-            throw Problem.of(
-                            409,
-                            "care-on-two-cards",
-                            "Care on two cards",
-                            "The claims bill care on two cards of the patient. Send a claim for each.")
-                    .exception();
+            throw new ProblemException(
+                    409,
+                    "care-on-two-cards",
+                    "Care on two cards",
+                    "The claims bill care on two cards of the patient. Send a claim for each.");
         }
         return cited.stream().findFirst().orElse(claims.card());
     }

@@ -20,8 +20,10 @@ import health.countersign.member.store.ledger.Cards;
 import health.countersign.member.store.ledger.Changes;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.view.CitationService;
+import health.countersign.member.view.CitedContents;
 import health.countersign.platform.auth.Outbound;
 import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -51,11 +53,6 @@ public final class ClaimCitations {
         this.self = self;
         this.work = work;
         this.source = source;
-    }
-
-    /** Asks nobody. */
-    public static ClaimCitations none(MemberIdentity self, StoreExecutor work) {
-        return new ClaimCitations(self, work, Optional.empty());
     }
 
     /**
@@ -102,20 +99,19 @@ public final class ClaimCitations {
                     found = found.recover(away -> source.orElseThrow().visits(author, card, query, purpose));
                 }
             }
-            return found.recover(away -> Future.failedFuture(Problem.of(
+            return found.recover(away -> Future.failedFuture(new ProblemException(
                             503,
                             "citation-missing",
                             "Citation of the billed care missing",
                             "The visits cannot be looked for: %s. Try again.".formatted(away.getMessage()))
-                    .retry()
-                    .exception()));
+                    .retry()));
         });
     }
 
     /** Of what this organization reads itself; what is not confirmed stays uncited, and reviewers judge that. */
     private List<Citation> own(Session session, CardId card, Set<FhirReference> references) {
         Entries entries = new Entries(session);
-        CitationService office = new CitationService(self, session);
+        CitationService office = new CitationService(self, session, new CitedContents());
         return references.stream()
                 .flatMap(reference -> entries.current(card, reference.type(), reference.id()).stream())
                 .filter(entry -> entry.section() == Section.MEDICAL)

@@ -36,14 +36,12 @@ public record VisitQuery(
     public static VisitQuery of(MultiMap parameters) {
         VisitQuery query = read(parameters);
         if (query.to.isBefore(query.from) || query.to.toEpochDay() - query.from.toEpochDay() > MOST_DAYS) {
-            throw Problems.malformed("'to' must be 0 to " + MOST_DAYS + " days after 'from'.")
-                    .exception();
+            throw Problems.malformed("'to' must be 0 to " + MOST_DAYS + " days after 'from'.");
         }
         if ((query.providers.isEmpty() && query.author.isEmpty())
                 || query.providers.size() > MOST_PROVIDERS
                 || !query.providers.stream().allMatch(provider -> provider.matches("[^|]+\\|.+"))) {
-            throw Problems.malformed("Name an 'author', or 1 to " + MOST_PROVIDERS + " 'provider' as system|value.")
-                    .exception();
+            throw Problems.malformed("Name an 'author', or 1 to " + MOST_PROVIDERS + " 'provider' as system|value.");
         }
         return query;
     }
@@ -60,8 +58,7 @@ public record VisitQuery(
                     Optional.ofNullable(parameters.get("number")));
         } catch (DateTimeException | IllegalArgumentException e) {
             throw Problems.malformed("'from' and 'to' must be days such as 2026-03-09, 'zone' a time zone such as"
-                            + " America/Chicago, and 'author' the id of an organization.")
-                    .exception();
+                    + " America/Chicago, and 'author' the id of an organization.");
         }
     }
 

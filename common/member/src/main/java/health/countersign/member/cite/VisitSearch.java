@@ -1,12 +1,15 @@
 package health.countersign.member.cite;
 
+import static health.countersign.member.review.resource.FhirPath.each;
+import static health.countersign.member.review.resource.FhirReference.decoded;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.member.card.Heritage;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.review.resource.FhirJson;
+import health.countersign.member.review.resource.FhirPath;
 import health.countersign.member.review.resource.FhirReference;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.entry.JoinedCards;
@@ -14,8 +17,6 @@ import health.countersign.member.store.entry.Resource;
 import health.countersign.member.store.entry.ResourceIndex;
 import health.countersign.member.store.entry.Resources;
 import health.countersign.member.store.proposal.Proposals;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -26,10 +27,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** Finds the visits of a person that a bill can be for, at an organization that reads them. */
-public final class VisitSearch {
+public record VisitSearch(MemberIdentity self, Session session) {
     private static final String ENCOUNTER = "Encounter";
     private static final Set<String> NO_CARE = Set.of("planned", "cancelled", "entered-in-error");
     private static final Set<String> GOING_ON = Set.of("arrived", "triaged", "in-progress", "onleave");
@@ -39,16 +39,6 @@ public final class VisitSearch {
     private static final int STEPS = 2;
 
     private static final int DAY = "2026-01-02".length();
-
-    private final MemberIdentity self;
-    private final Session session;
-    private final Resources resources;
-
-    public VisitSearch(MemberIdentity self, Session session) {
-        this.self = self;
-        this.session = session;
-        this.resources = new Resources(session);
-    }
 
     /** A visit that took place, with its first and last day. */
     private record Known(Resource resource, JsonNode tree, LocalDate first, LocalDate last) {
@@ -76,7 +66,7 @@ public final class VisitSearch {
         List<Known> fitting = new JoinedCards(session)
                 .of(card).stream()
                         .filter(joined -> self.shares(session, joined, requester))
-                        .flatMap(joined -> resources.ofCard(joined, ENCOUNTER).stream())
+                        .flatMap(joined -> new Resources(session).ofCard(joined, ENCOUNTER).stream())
                         .flatMap(visit -> known(visit, query.zone()).stream())
                         .filter(visit -> !visit.first.isAfter(query.to()) && !visit.last.isBefore(query.from()))
                         .filter(visit -> providers.stream().anyMatch(provider -> provider.test(visit)))
@@ -100,7 +90,7 @@ public final class VisitSearch {
     }
 
     private Optional<Known> known(Resource visit, ZoneId zone) {
-        JsonNode tree = tree(visit);
+        JsonNode tree = new Resources(session).tree(visit);
         String status = tree.path("status").asText();
         return day(tree.at("/period/start").asText(), zone)
                 .filter(first -> !NO_CARE.contains(status))
@@ -127,15 +117,16 @@ public final class VisitSearch {
     /** What was written before the card was handed over without its history cannot be cited either. */
     private boolean reaches(Resource visit, OrganizationId requester) {
         Proposal proposal = new Proposals(session)
-                .find(resources.change(visit))
+                .find(new Resources(session).change(visit))
                 .orElseThrow()
                 .proposal();
         return requester.equals(self.id()) || new Heritage(self, session, visit.card()).reaches(proposal, requester);
     }
 
     private Predicate<Known> isWrittenBy(OrganizationId author) {
-        return visit -> resources.versions(visit.resource).stream()
-                .anyMatch(version -> version.author().equals(author));
+        return visit -> new Resources(session)
+                .versions(visit.resource).stream()
+                        .anyMatch(version -> version.author().equals(author));
     }
 
     private Predicate<Known> namesProvider(String provider) {
@@ -161,28 +152,18 @@ public final class VisitSearch {
                                 .isPresent());
     }
 
-    private static String decoded(String text) {
-        try {
-            return URLDecoder.decode(text, StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException notEncoded) {
-            return text;
-        }
-    }
-
     private Optional<JsonNode> target(FhirReference reference, Known visit) {
         if (reference.kind() == FhirReference.Kind.FRAGMENT) {
-            return each(visit.tree.path("contained"))
-                    .filter(contained -> contained.path("id").asText().equals(reference.id()))
-                    .findFirst();
+            return FhirPath.contained(visit.tree, reference.id());
         }
-        return resources
+        return new Resources(session)
                 .onCard(visit.resource.card(), reference.type(), reference.id())
                 .or(() -> reference
                         .type()
                         .filter(type -> FhirReference.isSameEverywhere(reference.id()))
-                        .flatMap(type -> resources.find(type, reference.id())))
+                        .flatMap(type -> new Resources(session).find(type, reference.id())))
                 .filter(found -> PROVIDERS.contains(found.type()))
-                .map(this::tree);
+                .map(new Resources(session)::tree);
     }
 
     private static boolean has(String provider, JsonNode holder) {
@@ -190,13 +171,5 @@ public final class VisitSearch {
                 .anyMatch(
                         identifier -> provider.equals(identifier.path("system").asText() + "|"
                                 + identifier.path("value").asText()));
-    }
-
-    private JsonNode tree(Resource resource) {
-        return FhirJson.read(resources.content(resource).body().array());
-    }
-
-    private static Stream<JsonNode> each(JsonNode node) {
-        return node.isArray() ? StreamSupport.stream(node.spliterator(), false) : Stream.of(node);
     }
 }

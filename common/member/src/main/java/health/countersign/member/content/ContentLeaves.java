@@ -9,15 +9,14 @@ import health.countersign.domain.Digest;
 import health.countersign.domain.LeafField;
 import health.countersign.domain.MerklePaths;
 import health.countersign.domain.MerkleTree;
+import health.countersign.domain.Sha256;
 import health.countersign.member.review.resource.EntryIndex;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** The salted leaves of a content, to which its header commits: seven for each entry, in order. */
 public final class ContentLeaves {
@@ -37,7 +36,7 @@ public final class ContentLeaves {
      * @param resources the parsed entries, in the same order
      */
     public static ContentLeaves of(Content content, List<JsonNode> resources) {
-        Mac mac = mac(content.seed().array());
+        Mac mac = Sha256.mac(content.seed().array());
         List<Leaf> leaves = new ArrayList<>(content.entries().size() * Citation.LEAVES_PER_ENTRY);
         for (int entry = 0; entry < resources.size(); entry++) {
             EntryIndex index = EntryIndex.committed(resources.get(entry));
@@ -67,12 +66,11 @@ public final class ContentLeaves {
     }
 
     /** Opens these fields of one entry. */
-    @SuppressWarnings("EnumOrdinal") // The order of the leaves is the order of the fields.
     public Citation cite(ChangeId change, int entry, Set<LeafField> fields) {
         List<Citation.Leaf> opened = fields.stream()
                 .sorted()
                 .map(field -> {
-                    int index = entry * Citation.LEAVES_PER_ENTRY + field.ordinal();
+                    int index = entry * Citation.LEAVES_PER_ENTRY + field.position();
                     Leaf leaf = leaves.get(index);
                     return new Citation.Leaf(entry, field, leaf.random(), leaf.value(), tree.path(index));
                 })
@@ -92,15 +90,5 @@ public final class ContentLeaves {
                     case PATIENT -> index.patient();
                 };
         return field == LeafField.CONTENT ? body : text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static Mac mac(byte[] seed) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(seed, "HmacSHA256"));
-            return mac;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HmacSHA256", e);
-        }
     }
 }

@@ -5,7 +5,6 @@ import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.Section;
 import health.countersign.member.content.Content;
 import health.countersign.member.review.resource.MemberReference;
 import health.countersign.member.review.resource.Permit;
@@ -17,7 +16,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -46,18 +44,7 @@ public record Emergency(OrganizationId reader, String reason, Instant since) {
     public Submission submission(CardId card, String patient) {
         String id = UUID.randomUUID().toString();
         Content.Entry entry = new Content.Entry(Permit.TYPE, id, Bytes.of(CanonicalJson.bytes(consent(id, patient))));
-        return new Submission(
-                card,
-                Optional.empty(),
-                Section.CONSENT,
-                "emergency at " + reader,
-                List.of(entry),
-                List.of(entry.resource()),
-                Set.of(),
-                List.of(),
-                Map.of(),
-                Set.of(),
-                LASTS);
+        return Submission.of(card, "emergency at " + reader, entry, LASTS, Optional.empty());
     }
 
     private Map<String, Object> consent(String id, String patient) {

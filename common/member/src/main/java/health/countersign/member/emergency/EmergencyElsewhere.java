@@ -5,7 +5,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.Outbound;
 import health.countersign.platform.auth.OutboundClient;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -31,13 +31,12 @@ public final class EmergencyElsewhere {
     /** One after the other, until one has done it; gives what that one answered. */
     public Future<JsonObject> ask(List<OrganizationId> parties, CardId card, String reason) {
         if (parties.isEmpty()) {
-            return Future.failedFuture(Problem.of(
+            return Future.failedFuture(new ProblemException(
                             502,
                             "no-answer",
                             "No party answered",
                             "No party of the card has opened it. Try again, or call one of them.")
-                    .retry()
-                    .exception());
+                    .retry());
         }
         return ask(parties.get(0), card, reason).recover(failure -> {
             LOG.atWarn()

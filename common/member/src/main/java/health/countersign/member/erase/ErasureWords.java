@@ -11,7 +11,6 @@ import health.countersign.domain.ContentReference;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Erasure;
 import health.countersign.domain.Event;
-import health.countersign.domain.Finding;
 import health.countersign.domain.Form;
 import health.countersign.domain.Header;
 import health.countersign.domain.KeyId;
@@ -36,7 +35,6 @@ import health.countersign.member.store.proposal.StoredProposal;
 import health.countersign.member.store.proposal.Touches;
 import health.countersign.member.submit.Author;
 import health.countersign.member.submit.Entitlement;
-import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.log.EventCodec;
@@ -68,13 +66,13 @@ public record ErasureWords(MemberIdentity self, Session session) {
         Epoch epoch = self.rules(session, self.lane(card)).epoch();
         OrganizationKeys own = Author.keys(self, epoch);
         Entitlement.require(epoch, Form.ERASURE);
-        Parties parties =
-                self.sees(session, card).orElseThrow(() -> Problems.notFound().exception());
+        Parties parties = self.sees(session, card).orElseThrow(Problems::notFound);
         Entitlement.requireWriter(self, epoch, section, parties);
         Entitlement.requireNotErased(session, card);
         Header header = header(epoch, card, section, parties, now);
         if (!epoch.canApprove(header)) {
-            throw refusal(422, "policy-unsatisfiable", "Policy cannot be satisfied", "No other member holds this.");
+            throw new ProblemException(
+                    422, "policy-unsatisfiable", "Policy cannot be satisfied", "No other member holds this.");
         }
         Proposal proposal = new Proposal(header, self.sign(own, Proposal.signedBytes(header)));
         byte[] record = EventCodec.encode(List.of(new Event.ProposalSubmitted(proposal, NOTHING, List.of())));
@@ -91,7 +89,8 @@ public record ErasureWords(MemberIdentity self, Session session) {
         requires.add(
                 touches.current(card, TouchKey.structural(card, TouchKey.CARD)).orElseThrow());
         requires.add(touches.current(card, TouchKey.structural(card, TouchKey.keys(section)))
-                .orElseThrow(() -> refusal(422, "nothing-to-erase", "Nothing to erase", "Nobody has written there.")));
+                .orElseThrow(() -> new ProblemException(
+                        422, "nothing-to-erase", "Nothing to erase", "Nobody has written there.")));
         new Erasures(session).of(card).forEach(earlier -> requires.add(earlier.change()));
         TouchKey key = TouchKey.structural(card, TouchKey.erasure(section));
         boolean whole = section == Section.IDENTITY;
@@ -122,22 +121,22 @@ public record ErasureWords(MemberIdentity self, Session session) {
         StoredProposal stored = new Proposals(session)
                 .find(change)
                 .filter(found -> found.header().erasure().isPresent())
-                .orElseThrow(() -> Problems.notFound().exception());
+                .orElseThrow(Problems::notFound);
         Header header = stored.header();
         Epoch epoch = self.rules(session, self.lane(header.card())).epoch();
         if (header.author().equals(self.id()) || !epoch.holders(header).contains(self.id())) {
-            throw Problems.forbidden("Only the other holders answer an erasure. Its author can withdraw it.")
-                    .exception();
+            throw Problems.forbidden("Only the other holders answer an erasure. Its author can withdraw it.");
         }
         Answer answer = signed(Author.keys(self, epoch), stored, keepUntil);
         Optional<Answer> before = new Answers(session).own(change);
         if (before.isPresent()) {
             return before.filter(answer::equals)
-                    .orElseThrow(
-                            () -> refusal(409, "already-answered", "Already answered", "An answer cannot be changed."));
+                    .orElseThrow(() -> new ProblemException(
+                            409, "already-answered", "Already answered", "An answer cannot be changed."));
         }
         if (stored.state().isFinal()) {
-            throw refusal(409, "already-decided", "Already decided", "The erasure has ended. Its report says how.");
+            throw new ProblemException(
+                    409, "already-decided", "Already decided", "The erasure has ended. Its report says how.");
         }
         if (keepUntil.isEmpty()) {
             requireAllAsked(header);
@@ -151,7 +150,7 @@ public record ErasureWords(MemberIdentity self, Session session) {
                 new ArrayList<>(new Holders(self, session).others(header.card(), header.parties(), header.erases()));
         left.removeAll(header.erasure().orElseThrow().others());
         if (!left.isEmpty()) {
-            throw refusal(
+            throw new ProblemException(
                     409,
                     "holders-missing",
                     "Holders are not asked",
@@ -163,16 +162,9 @@ public record ErasureWords(MemberIdentity self, Session session) {
         ConsortiumVersion version = stored.header().consortium();
         ChangeId change = stored.change();
         if (keepUntil.isPresent()) {
-            List<Finding> reasons = List.of(RefusalReason.MUST_KEEP.at("/" + keepUntil.get()));
-            byte[] bytes = Answer.Refusal.signedBytes(version, change, self.id(), reasons);
-            return new Answer.Refusal(change, self.id(), reasons, self.sign(own, bytes));
+            return self.refuse(own, version, change, List.of(RefusalReason.MUST_KEEP.at("/" + keepUntil.get())));
         }
         Basis basis = self.reads(stored.header().section()) ? Basis.CONTENT : Basis.HEADER;
-        byte[] bytes = Answer.Approval.signedBytes(version, change, self.id(), basis, List.of());
-        return new Answer.Approval(change, self.id(), basis, List.of(), self.sign(own, bytes));
-    }
-
-    private static ProblemException refusal(int status, String code, String title, String detail) {
-        return Problem.of(status, code, title, detail).exception();
+        return self.approve(own, version, change, basis, List.of());
     }
 }

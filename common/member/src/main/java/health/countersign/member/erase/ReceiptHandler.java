@@ -5,6 +5,7 @@ import health.countersign.domain.Event;
 import health.countersign.domain.Form;
 import health.countersign.domain.Signature;
 import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.member.identity.Chores;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.keys.OrganizationKeys;
@@ -12,11 +13,9 @@ import health.countersign.member.store.Erasures;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * After an erasure, has the files of attachments deleted and those of the store rewritten, then signs the receipt;
@@ -24,37 +23,28 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReceiptHandler {
 
-    private static final long LOOK_MILLIS = 3_000;
     private static final int LOOKS_TO_REPEAT = 20;
-    private static final Logger LOG = LoggerFactory.getLogger(ReceiptHandler.class);
 
-    private final Vertx vertx;
     private final MemberIdentity self;
     private final StoreExecutor work;
     private final EventLog log;
     private final AttachmentFiles files;
-    private Future<?> looking = Future.succeededFuture();
 
     /** The log may have lost receipts that it had shown: at the start, and when it has lost the end of a lane. */
     private boolean all = true;
 
     private long looks;
-    private long timer = -1;
 
-    public ReceiptHandler(Vertx vertx, MemberIdentity self, StoreExecutor work, EventLog log, AttachmentFiles files) {
+    public ReceiptHandler(MemberIdentity self, StoreExecutor work, EventLog log, AttachmentFiles files) {
         this.files = files;
-        this.vertx = vertx;
+
         this.self = self;
         this.work = work;
         this.log = log.aside();
     }
 
-    public void start() {
-        timer = vertx.setPeriodic(LOOK_MILLIS, tick -> look());
-    }
-
-    public void stop() {
-        vertx.cancelTimer(timer);
+    public void start(Chores chores) {
+        chores.every(Duration.ofSeconds(3), "finish an erasure, or to send its receipt", this::look);
     }
 
     /** Says all its receipts again. */
@@ -72,21 +62,16 @@ public final class ReceiptHandler {
         });
     }
 
-    private void look() {
-        if (!looking.isComplete() || !self.epoch().allows(Form.ERASURE)) {
-            return;
+    private Future<?> look() {
+        if (!self.epoch().allows(Form.ERASURE)) {
+            return Future.succeededFuture();
         }
         boolean everything = all;
         boolean due = looks++ % LOOKS_TO_REPEAT == 0;
         all = false;
-        looking = scrub().compose(
+        return scrub().compose(
                         scrubbed -> scrubbed || due || everything ? confirm(everything) : Future.succeededFuture())
-                .onFailure(failure -> {
-                    all = true;
-                    LOG.atWarn()
-                            .addKeyValue("failure", failure.getClass().getSimpleName())
-                            .log("failed to finish an erasure, or to send its receipt; retrying");
-                });
+                .onFailure(failure -> all = true);
     }
 
     /** Whether there was anything to do. */

@@ -8,13 +8,13 @@ import health.countersign.member.fhir.response.FhirAnswer;
 import health.countersign.member.fhir.write.ChangeOutcome;
 import health.countersign.member.fhir.write.FhirWriter;
 import health.countersign.member.http.ReadRecorder;
+import health.countersign.member.http.Requests;
 import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.store.proposal.StoredProposal;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Answer;
-import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -33,7 +33,7 @@ record AsyncApi(StoreExecutor work, FhirRequests requests, FhirWriter writer, Re
 
     private void status(RoutingContext context) {
         Caller caller = requests.caller(context);
-        ChangeId change = change(context.pathParam("change"));
+        ChangeId change = Requests.change(context);
         Optional<String> purpose = Purpose.of(context.request());
         writer.follow(change, 0)
                 .compose(fate -> recorded(caller, change, purpose).map(fate))
@@ -49,14 +49,6 @@ record AsyncApi(StoreExecutor work, FhirRequests requests, FhirWriter writer, Re
                         summary.stream().map(StoredProposal.Summary::card).toList(),
                         FhirReadApi.FHIR + PATH + change.hex(),
                         purpose));
-    }
-
-    private static ChangeId change(String text) {
-        try {
-            return new ChangeId(text);
-        } catch (IllegalArgumentException noChange) {
-            throw Problems.notFound().exception();
-        }
     }
 
     private Future<Answer> answer(RoutingContext context, Caller caller, ChangeOutcome fate) {

@@ -11,10 +11,10 @@ import health.countersign.member.fhir.plan.BundleRequest.Entry;
 import health.countersign.member.fhir.plan.BundleRequest.Sender;
 import health.countersign.member.fhir.plan.ResponseEntries;
 import health.countersign.member.fhir.response.Issue;
-import health.countersign.member.fhir.write.BundleRun;
 import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.store.engine.Session;
+import health.countersign.platform.InTurn;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirAccess;
 import health.countersign.platform.auth.Permission;
@@ -59,22 +59,17 @@ record AttachmentIntake(StoreExecutor work, AttachmentFiles files, Uploads uploa
         Map<Integer, ObjectNode> answers = new HashMap<>();
         Map<String, Binary> along = new HashMap<>();
         Predicate<Integer> binary = place -> entries.get(place).type().equals(Binaries.TYPE);
-        return BundleRun.inTurn(
+        return InTurn.each(
                         places.stream().filter(binary).toList(),
                         place -> upload(bundle, place, along).map(answer -> {
-                            answers.put(place, answer);
                             entries.set(place, entries.get(place).answered());
-                            return null;
+                            return answers.put(place, answer);
                         }))
                 .compose(v -> work.compute(() -> places.stream()
                         .filter(place -> concerns(bundle, entries.get(place), along))
                         .toList()))
-                .compose(some -> BundleRun.inTurn(
-                        some,
-                        place -> take(bundle, entries.get(place), along).map(entry -> {
-                            entries.set(place, entry);
-                            return null;
-                        })))
+                .compose(some -> InTurn.each(
+                        some, place -> take(bundle, entries.get(place), along).map(entry -> entries.set(place, entry))))
                 .map(v -> new Taken(bundle.with(entries), answers));
     }
 
@@ -149,7 +144,7 @@ record AttachmentIntake(StoreExecutor work, AttachmentFiles files, Uploads uploa
 
     /** Others would wait for them in vain. */
     private Future<byte[]> requireFiles(byte[] resource) {
-        return BundleRun.inTurn(
+        return InTurn.each(
                         Attachment.in(resource),
                         named -> files.has(named.attachment().file())
                                 .compose(here -> here
@@ -160,13 +155,12 @@ record AttachmentIntake(StoreExecutor work, AttachmentFiles files, Uploads uploa
     }
 
     private static ProblemException unknown(Digest file) {
-        return Problem.of(
-                        422,
-                        "binary-unknown",
-                        "Unknown Binary",
-                        "This server does not have Binary/" + file
-                                + ". One that no resource names is kept for a day: send it again.")
-                .exception();
+        return new ProblemException(
+                422,
+                "binary-unknown",
+                "Unknown Binary",
+                "This server does not have Binary/" + file
+                        + ". One that no resource names is kept for a day: send it again.");
     }
 
     private Future<byte[]> takeOut(byte[] resource, List<LargeData.Field> fields, String request) {
@@ -176,12 +170,7 @@ record AttachmentIntake(StoreExecutor work, AttachmentFiles files, Uploads uploa
                     ? Future.succeededFuture(resource)
                     : Future.failedFuture(closed.orElseThrow().exception());
         }
-        List<Attachment> kept = new ArrayList<>();
-        return BundleRun.inTurn(
-                        fields,
-                        field -> files.keep(field.bytes().array(), request)
-                                .onSuccess(kept::add)
-                                .mapEmpty())
-                .map(v -> LargeData.replace(resource, fields, kept));
+        return InTurn.map(fields, field -> files.keep(field.bytes().array(), request))
+                .map(kept -> LargeData.replace(resource, fields, kept));
     }
 }

@@ -38,7 +38,8 @@ final class BaseCheck {
                         .map(BaseCheck::problem)
                         .recover(failure -> failure instanceof RejectedExecutionException
                                 ? Future.succeededFuture(Optional.of(Problems.unavailable(
-                                        "Too many resources are waiting for validation. Try again later.")))
+                                                "Too many resources are waiting for validation. Try again later.")
+                                        .problem()))
                                 : Future.failedFuture(failure)))
                 .orElseGet(() -> Future.succeededFuture(Optional.empty()));
     }

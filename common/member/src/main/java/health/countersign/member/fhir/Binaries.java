@@ -55,7 +55,7 @@ record Binaries(Session session, Caller caller) {
     }
 
     private static String contentType(Entries.Stored entry, Attachment attachment) {
-        JsonNode resource = FhirJson.read(entry.body().array());
+        JsonNode resource = FhirJson.read(entry.body());
         return contentType(Stream.of("_url", "_data")
                 .flatMap(field -> resource.findParents(field).stream()
                         .filter(holder -> holder.get(field)

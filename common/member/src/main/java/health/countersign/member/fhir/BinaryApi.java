@@ -1,8 +1,6 @@
 package health.countersign.member.fhir;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import health.countersign.domain.MalformedException;
 import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.content.Attachment;
 import health.countersign.member.fhir.Binaries.Binary;
@@ -13,7 +11,7 @@ import health.countersign.member.review.resource.FhirJson;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Gzip;
 import health.countersign.platform.http.HttpApi;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Future;
@@ -48,12 +46,11 @@ record BinaryApi(
         router.get(PATH + "/:id/_history/:version").handler(this::read);
         router.put(PATH + "/:id").handler(context -> {
             requests.callerOfAnyFormat(context);
-            throw Problem.of(
-                            405,
-                            "method-not-allowed",
-                            "Method not supported",
-                            "A Binary never changes, and this server gives it its id: send it by POST.")
-                    .exception();
+            throw new ProblemException(
+                    405,
+                    "method-not-allowed",
+                    "Method not supported",
+                    "A Binary never changes, and this server gives it its id: send it by POST.");
         });
     }
 
@@ -66,20 +63,18 @@ record BinaryApi(
                         .with("etag", Downloads.etag(binary)))
                 .compose(answer -> answer.send(context))
                 .onFailure(failure -> context.fail(
-                        context.response().closed()
-                                ? Problems.malformed("The body broke off.").exception()
-                                : failure));
+                        context.response().closed() ? Problems.malformed("The body broke off.") : failure));
     }
 
     private Future<Binary> stream(RoutingContext context, Caller caller) {
         HttpServerRequest request = context.request();
         String length = request.getHeader("content-length");
         if (length != null && Long.parseLong(length) > Attachment.MAX_BYTES) {
-            throw AttachmentFiles.tooLarge().exception();
+            throw AttachmentFiles.tooLarge();
         }
         if (Gzip.isEncoded(request)) {
-            throw Problem.of(415, "compressed", "Compressed", "Send a Binary as it is, without Content-Encoding.")
-                    .exception();
+            throw new ProblemException(
+                    415, "compressed", "Compressed", "Send a Binary as it is, without Content-Encoding.");
         }
         HttpApi.lasting(context);
         if ("100-continue".equalsIgnoreCase(request.getHeader("expect"))) {
@@ -93,22 +88,14 @@ record BinaryApi(
         Supplier<byte[]> sent = FhirRequests.body(context);
         String type = context.request().getHeader("content-type");
         return work.compute(sent::get)
-                .compose(body -> work.compute(() -> resource(body)
+                .compose(body -> work.compute(() -> FhirJson.readable(body)
+                        .filter(json -> json.path("resourceType").asText().equals(Binaries.TYPE))
                         .orElseGet(() -> JsonNodeFactory.instance
                                 .objectNode()
                                 .put("contentType", type)
                                 .put("data", body))))
                 .compose(resource ->
                         uploads.keep(caller, resource, UUID.randomUUID().toString()));
-    }
-
-    private static Optional<JsonNode> resource(byte[] body) {
-        try {
-            return Optional.of(FhirJson.read(body))
-                    .filter(json -> json.path("resourceType").asText().equals(Binaries.TYPE));
-        } catch (MalformedException noObject) {
-            return Optional.empty();
-        }
     }
 
     private void read(RoutingContext context) {
@@ -122,7 +109,7 @@ record BinaryApi(
                                 FhirReadApi.FHIR + Binaries.TYPE + "/" + id,
                                 purpose)
                         .map(found))
-                .map(found -> found.orElseThrow(() -> Problems.notFound().exception()))
+                .map(found -> found.orElseThrow(Problems::notFound))
                 .compose(binary -> files.has(binary.attachment().file())
                         .compose(here -> here
                                 ? send(context, binary)

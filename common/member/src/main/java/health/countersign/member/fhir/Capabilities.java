@@ -10,8 +10,8 @@ import health.countersign.fhir.search.SearchTable;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.review.resource.SectionTable;
 import health.countersign.platform.auth.SmartConfiguration;
-import java.net.URI;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,8 +110,13 @@ record Capabilities(MemberIdentity self, Validation validation) {
                     .addObject()
                     .put("url", OAUTH_URIS)
                     .putArray("extension");
-            known.authorizationEndpoint().ifPresent(uri -> address(addresses, "authorize", uri));
-            address(addresses, "token", known.tokenEndpoint());
+            known.authorizationEndpoint()
+                    .ifPresent(
+                            uri -> addresses.addObject().put("url", "authorize").put("valueUri", uri.toString()));
+            addresses
+                    .addObject()
+                    .put("url", "token")
+                    .put("valueUri", known.tokenEndpoint().toString());
         });
         security.put("cors", true)
                 .putArray("service")
@@ -121,10 +126,6 @@ record Capabilities(MemberIdentity self, Validation validation) {
                 .put("system", "http://terminology.hl7.org/CodeSystem/restful-security-service")
                 .put("code", "SMART-on-FHIR");
         return security;
-    }
-
-    private static void address(ArrayNode addresses, String name, URI uri) {
-        addresses.addObject().put("url", name).put("valueUri", uri.toString());
     }
 
     private List<String> interactions(String type) {
@@ -143,12 +144,9 @@ record Capabilities(MemberIdentity self, Validation validation) {
         ObjectNode resource = JsonNodeFactory.instance.objectNode().put("type", type);
         ArrayNode codes = resource.putArray("interaction");
         interactions.forEach(code -> codes.addObject().put("code", code));
-        resource.put("versioning", "versioned");
-        resource.put("readHistory", true);
+        resource.put("versioning", "versioned").put("readHistory", true);
         if (interactions.containsAll(WRITING)) {
-            resource.put("updateCreate", true);
-            resource.put("conditionalCreate", true);
-            resource.put("conditionalUpdate", true);
+            resource.put("updateCreate", true).put("conditionalCreate", true).put("conditionalUpdate", true);
         }
         resource.put("conditionalRead", "not-match").put("conditionalDelete", "not-supported");
         includes(resource, type);
@@ -156,7 +154,7 @@ record Capabilities(MemberIdentity self, Validation validation) {
         parameter(parameters, "_id", Kind.TOKEN);
         parameter(parameters, "_lastUpdated", Kind.DATE);
         SearchTable.r4().of(type).values().stream()
-                .sorted((one, other) -> one.name().compareTo(other.name()))
+                .sorted(Comparator.comparing(SearchParameter::name))
                 .forEach(parameter -> parameter(parameters, parameter.name(), parameter.kind()));
         ArrayNode operations = resource.putArray("operation");
         operation(operations, "Resource", "validate");

@@ -5,7 +5,7 @@ import health.countersign.member.content.Attachment;
 import health.countersign.member.content.Attachment.Named;
 import health.countersign.member.fhir.Binaries.Binary;
 import health.countersign.member.fhir.response.FhirAnswer;
-import health.countersign.member.fhir.write.BundleRun;
+import health.countersign.platform.InTurn;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Future;
@@ -31,14 +31,7 @@ record Downloads(AttachmentFiles files) {
             return FhirAnswer.send(context, answer);
         }
         List<Named> here = new ArrayList<>();
-        return BundleRun.inTurn(
-                        all,
-                        named -> isReplaced(named, json).map(replaced -> {
-                            if (replaced) {
-                                here.add(named);
-                            }
-                            return null;
-                        }))
+        return InTurn.each(all, named -> isReplaced(named, json).map(replaced -> replaced && here.add(named)))
                 .compose(v -> send(
                         context,
                         all.stream().anyMatch(named -> named.inline() && !here.contains(named))

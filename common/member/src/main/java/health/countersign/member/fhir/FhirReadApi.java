@@ -17,7 +17,6 @@ import health.countersign.member.store.entry.Resources;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Answer;
-import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -29,22 +28,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The endpoints for FHIR clients that read. Whatever tells of a patient is recorded first. */
-public final class FhirReadApi {
-
+public record FhirReadApi(MemberIdentity self, StoreExecutor work, FhirRequests requests, ReadRecorder recorder) {
     /** How what is read here begins in the record of reads. */
     static final String FHIR = "fhir ";
-
-    private final MemberIdentity self;
-    private final StoreExecutor work;
-    private final FhirRequests requests;
-    private final ReadRecorder recorder;
-
-    FhirReadApi(MemberIdentity self, StoreExecutor work, FhirRequests requests, ReadRecorder recorder) {
-        this.self = self;
-        this.work = work;
-        this.requests = requests;
-        this.recorder = recorder;
-    }
 
     void mount(Router router) {
         for (String path : List.of(":type/:id/_history/:version", ":type/:id/_history", ":type/:id", ":type")) {
@@ -93,7 +79,7 @@ public final class FhirReadApi {
                         .orElseGet(() -> responses.found(result.page().bundle())));
     }
 
-    /** Every way to read leads through here. */
+    /** Every way to read leads through here. Whoever asks for somebody by an id learns also that there is nobody. */
     private Future<ReadRequest.Result> read(
             Caller caller, ReadRequest request, Horizon horizon, String baseUrl, Optional<String> purpose) {
         return work.read(session ->
@@ -104,16 +90,8 @@ public final class FhirReadApi {
                                 FHIR + result.page().what(),
                                 purpose)
                         .map(result))
-                .recover(failure -> missing(caller, request.path(), purpose, failure));
-    }
-
-    /** Whoever asks for somebody by an id learns also from the answer that there is nobody. */
-    private <T> Future<T> missing(Caller caller, String path, Optional<String> purpose, Throwable failure) {
-        boolean told =
-                failure instanceof ProblemException known && known.problem().status() == 404;
-        Future<Void> recorded =
-                told ? recorder.record(caller, List.of(), FHIR + path, purpose) : Future.succeededFuture();
-        return recorded.compose(v -> Future.failedFuture(failure));
+                .recover(failure -> ReadRecorder.ifTold(
+                        failure, 404, () -> recorder.record(caller, List.of(), FHIR + request.path(), purpose)));
     }
 
     /** @param known the versions that the client has; null for none */

@@ -12,6 +12,7 @@ import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.Gzip;
 import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Future;
@@ -27,20 +28,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What requests of FHIR clients say beside their resources. */
-public final class FhirRequests {
+public record FhirRequests(OrganizationId self, FhirSettings settings, InstantSource clock, Downloads downloads) {
     private static final String PATH = "/fhir";
-
-    private final OrganizationId self;
-    private final FhirSettings settings;
-    private final InstantSource clock;
-    private final Downloads downloads;
-
-    FhirRequests(OrganizationId self, FhirSettings settings, InstantSource clock, Downloads downloads) {
-        this.downloads = downloads;
-        this.self = self;
-        this.settings = settings;
-        this.clock = clock;
-    }
 
     /** A caller of this organization itself, who takes JSON. */
     public Caller caller(RoutingContext context) {
@@ -51,14 +40,9 @@ public final class FhirRequests {
 
     /** The same where the answer may be a file. */
     Caller callerOfAnyFormat(RoutingContext context) {
-        Caller caller = Bearer.caller(context);
-        if (!caller.organization().equals(self)) {
-            throw Problems.forbidden("Only callers of " + self + " may use this service.")
-                    .exception();
-        }
+        Caller caller = Bearer.own(Bearer.caller(context), self);
         if (!caller.opensResources()) {
-            throw Problems.forbidden("The token has no scope for FHIR resources.")
-                    .exception();
+            throw Problems.forbidden("The token has no scope for FHIR resources.");
         }
         return caller;
     }
@@ -77,17 +61,9 @@ public final class FhirRequests {
                 baseUrl(context),
                 Purpose.of(request),
                 until,
-                Optional.ofNullable(request.getParam("card")).map(FhirRequests::card),
+                Requests.parameter(context, "card", "the id of a card", CardId::new),
                 Optional.ofNullable(request.getParam("reason")).orElse(""),
                 isLenient(context));
-    }
-
-    private static CardId card(String text) {
-        try {
-            return new CardId(text);
-        } catch (IllegalArgumentException noCard) {
-            throw Problems.malformed("'card' must be the id of a card.").exception();
-        }
     }
 
     private static void requireJsonAccepted(HttpServerRequest request) {
@@ -95,12 +71,8 @@ public final class FhirRequests {
         String accept = format == null ? request.getHeader("accept") : format;
         String forms = accept == null ? "json" : accept.toLowerCase(Locale.ROOT);
         if (!forms.contains("json") && !forms.contains("*/*") && !forms.contains("application/*")) {
-            throw Problem.of(
-                            406,
-                            "not-acceptable",
-                            "Not acceptable",
-                            "Resources are available as application/fhir+json only.")
-                    .exception();
+            throw new ProblemException(
+                    406, "not-acceptable", "Not acceptable", "Resources are available as application/fhir+json only.");
         }
     }
 
@@ -151,8 +123,8 @@ public final class FhirRequests {
         Supplier<byte[]> body = Gzip.body(context);
         String type = context.request().getHeader("content-type");
         if (type != null && !type.toLowerCase(Locale.ROOT).contains("json")) {
-            throw Problem.of(415, "unsupported-media-type", "Unsupported media type", "Send application/fhir+json.")
-                    .exception();
+            throw new ProblemException(
+                    415, "unsupported-media-type", "Unsupported media type", "Send application/fhir+json.");
         }
         return body;
     }
@@ -160,8 +132,8 @@ public final class FhirRequests {
     /** The parameters of the URL and of a form, without what stands in the path. */
     static List<Map.Entry<String, String>> parameters(RoutingContext context) {
         if (Gzip.isEncoded(context.request()) && isForm(context)) {
-            throw Problem.of(415, "compressed", "Compressed", "Send a form uncompressed, without Content-Encoding.")
-                    .exception();
+            throw new ProblemException(
+                    415, "compressed", "Compressed", "Send a form uncompressed, without Content-Encoding.");
         }
         return Stream.concat(
                         context.queryParams().entries().stream(), context.request().formAttributes().entries().stream())

@@ -23,6 +23,7 @@ import health.countersign.member.fhir.write.RequestKey;
 import health.countersign.member.http.ReadRecorder;
 import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.store.proposal.Once.Made;
+import health.countersign.platform.InTurn;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Future;
@@ -31,7 +32,6 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,32 +44,17 @@ import java.util.stream.IntStream;
  * The endpoints for FHIR clients that write. A request is read as a Bundle, also that for a single resource; then it is
  * written, and then answered: the answer is the outcome of its changes.
  */
-final class FhirWriteApi {
+record FhirWriteApi(
+        StoreExecutor work,
+        FhirRequests requests,
+        FhirWriter writer,
+        FhirReadApi reads,
+        ReadRecorder recorder,
+        BaseCheck check,
+        InstantSource clock,
+        AttachmentIntake attachments) {
     /** How often a request is planned that others are ahead of. */
     private static final int ATTEMPTS = 5;
-
-    private final StoreExecutor work;
-    private final FhirRequests requests;
-    private final FhirWriter writer;
-    private final FhirReadApi reads;
-    private final ReadRecorder recorder;
-    private final BaseCheck check;
-    private final InstantSource clock;
-    private final AttachmentIntake attachments;
-
-    FhirWriteApi(StoreExecutor work, FhirRequests requests, FhirWriter writer, FhirReadApi reads, Tools tools) {
-        this.work = work;
-        this.requests = requests;
-        this.writer = writer;
-        this.reads = reads;
-        this.recorder = tools.recorder();
-        this.check = tools.check();
-        this.clock = tools.clock();
-        this.attachments = tools.attachments();
-    }
-
-    /** What else it takes to answer. */
-    record Tools(ReadRecorder recorder, BaseCheck check, InstantSource clock, AttachmentIntake attachments) {}
 
     /** A Bundle that was written, and what is answered to its entries. */
     private record Done(BundleRequest bundle, BundlePlan plan, BundleRun run, Map<Integer, ObjectNode> answers) {}
@@ -125,8 +110,8 @@ final class FhirWriteApi {
             return Future.succeededFuture(bundle);
         }
         Sender sender = bundle.sender();
-        return decided(bundle)
-                .compose(decided -> work.read(session -> new Patches(session, bundle).apply(decided)))
+        return made(bundle)
+                .compose(made -> work.read(session -> new Patches(session, bundle).apply(placements(made))))
                 .compose(applied -> Future.all(applied.reads().stream()
                                 .map(read -> recorder.record(
                                         sender.caller(),
@@ -138,38 +123,32 @@ final class FhirWriteApi {
     }
 
     /** What was made of the same request, if that came before and has no answer yet. */
-    private Future<Optional<List<Placement>>> decided(BundleRequest bundle) {
-        return writer.made(RequestKey.request(bundle.sender().caller(), bundle.text()))
-                .compose(made -> work.compute(() ->
-                        made.map(Made::answer).filter(note -> note.length() > 0).map(Placement::read)));
+    private Future<Optional<Made>> made(BundleRequest bundle) {
+        return writer.made(RequestKey.request(bundle.sender().caller(), bundle.text()));
+    }
+
+    private static Optional<List<Placement>> placements(Optional<Made> made) {
+        return made.map(Made::answer).filter(note -> note.length() > 0).map(Placement::read);
     }
 
     /** One resource after the other, so that a large Bundle does not keep others waiting. */
     private Future<BundleRequest> checked(BundleRequest bundle) {
-        List<Entry> entries = new ArrayList<>();
-        return BundleRun.inTurn(
+        return InTurn.map(
                         bundle.entries(),
                         entry -> entry.resource()
                                 .filter(resource -> !bundle.sender().lenient() && !entry.isPatch())
                                 .map(check::check)
                                 .orElseGet(() -> Future.succeededFuture(Optional.empty()))
-                                .map(wrong -> {
-                                    entries.add(wrong.map(entry::refused).orElse(entry));
-                                    return null;
-                                }))
-                .map(v -> bundle.with(entries));
+                                .map(wrong -> wrong.map(entry::refused).orElse(entry)))
+                .map(bundle::with);
     }
 
     /** By a plan that is new, or that was made when the same request came before. */
     private Future<Done> written(BundleRequest bundle, int attempts) {
-        return writer.made(RequestKey.request(bundle.sender().caller(), bundle.text()))
+        return made(bundle)
                 .compose(made -> work.read(session -> {
                     BundlePlanner planner = new BundlePlanner(session, bundle, writer::writes);
-                    BundlePlan plan = made.map(Made::answer)
-                            .filter(note -> note.length() > 0)
-                            .map(Placement::read)
-                            .map(planner::plan)
-                            .orElseGet(planner::plan);
+                    BundlePlan plan = placements(made).map(planner::plan).orElseGet(planner::plan);
                     return new Done(
                             bundle, plan, new BundleRun(bundle, writer, work, clock, plan, made.isPresent()), Map.of());
                 }))
@@ -194,15 +173,12 @@ final class FhirWriteApi {
         List<Integer> places = IntStream.range(0, entries.size()).boxed().toList();
         places.forEach(place -> placements.get(place).answer().ifPresent(answer -> answers.put(place, answer)));
         places.forEach(place -> placements.get(place).same().ifPresent(same -> answers.put(place, answers.get(same))));
-        return BundleRun.inTurn(
+        return InTurn.each(
                         places.stream()
                                 .filter(place -> entries.get(place).isRead() && !binaries.containsKey(place))
                                 .toList(),
                         place -> read(done.bundle().sender(), entries.get(place))
-                                .map(answer -> {
-                                    answers.put(place, answer);
-                                    return null;
-                                }))
+                                .map(answer -> answers.put(place, answer)))
                 .map(v -> new Done(done.bundle(), done.plan(), done.run(), answers));
     }
 

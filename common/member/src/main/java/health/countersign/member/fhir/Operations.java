@@ -1,9 +1,10 @@
 package health.countersign.member.fhir;
 
+import static health.countersign.member.fhir.plan.BundleRequest.parsed;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.MalformedException;
 import health.countersign.fhir.StructureCheck;
 import health.countersign.member.fhir.response.FhirAnswer;
 import health.countersign.member.fhir.response.Issue;
@@ -11,9 +12,9 @@ import health.countersign.member.fhir.response.NotSupported;
 import health.countersign.member.fhir.response.OutcomeForm;
 import health.countersign.member.fhir.search.SearchQuery;
 import health.countersign.member.identity.StoreExecutor;
-import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.submit.JsonSlices;
 import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
@@ -57,19 +58,9 @@ record Operations(StoreExecutor work, FhirRequests requests, FhirReadApi reads, 
     private static JsonNode parameters(byte[] body) {
         JsonNode tree = body.length == 0 ? MissingNode.getInstance() : parsed(body);
         if (!tree.isEmpty() && !tree.path(TYPE).asText().equals(PARAMETERS)) {
-            throw Problems.malformed("The body of this operation must be a Parameters resource.")
-                    .exception();
+            throw Problems.malformed("The body of this operation must be a Parameters resource.");
         }
         return tree;
-    }
-
-    private static JsonNode parsed(byte[] body) {
-        try {
-            return FhirJson.read(body);
-        } catch (MalformedException noJson) {
-            throw Problems.malformed("The request body is not valid JSON: " + noJson.getMessage() + ".")
-                    .exception();
-        }
     }
 
     /** As a URL would have them. */
@@ -120,8 +111,7 @@ record Operations(StoreExecutor work, FhirRequests requests, FhirReadApi reads, 
         }
         if (!parsed(resource).path(TYPE).asText().equals(type)) {
             throw Problems.malformed(
-                            "Send a resource of the type in the URL, as the body or as the parameter 'resource'.")
-                    .exception();
+                    "Send a resource of the type in the URL, as the body or as the parameter 'resource'.");
         }
         return resource;
     }
@@ -135,13 +125,12 @@ record Operations(StoreExecutor work, FhirRequests requests, FhirReadApi reads, 
                     default -> SearchQuery.isWithoutEffect(parameter.getKey());
                 };
         if (!supported) {
-            throw Problem.of(
-                            400,
-                            NotSupported.CODE,
-                            "Not supported",
-                            "$validate checks against FHIR's base definitions, with the mode create or update."
-                                    + " Other profiles, modes and parameters are not supported.")
-                    .exception();
+            throw new ProblemException(
+                    400,
+                    NotSupported.CODE,
+                    "Not supported",
+                    "$validate checks against FHIR's base definitions, with the mode create or update."
+                            + " Other profiles, modes and parameters are not supported.");
         }
     }
 

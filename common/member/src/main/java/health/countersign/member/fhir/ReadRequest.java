@@ -79,7 +79,7 @@ record ReadRequest(String path, Permission permission, Function<FhirReader, Resu
         String type = path.get(0);
         String id = path.get(1);
         if (path.size() > 4 || (path.size() > 2 && !path.get(2).equals(HISTORY))) {
-            throw Problems.notFound().exception();
+            throw Problems.notFound();
         }
         if (path.size() == 3) {
             PageRequest page = PageRequest.of(parameters, name -> false);

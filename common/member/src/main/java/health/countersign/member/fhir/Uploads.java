@@ -47,8 +47,7 @@ record Uploads(MemberIdentity self, StoreExecutor work, AttachmentFiles files) {
     /** Refuses a caller who may send none, and everybody while none is taken. */
     void require(Caller caller) {
         if (caller.access(Permission.CREATE, Binaries.TYPE) == FhirAccess.NONE) {
-            throw Problems.forbidden("The token has no scope to write this type.")
-                    .exception();
+            throw Problems.forbidden("The token has no scope to write this type.");
         }
         closed().ifPresent(why -> {
             throw why.exception();
@@ -63,8 +62,7 @@ record Uploads(MemberIdentity self, StoreExecutor work, AttachmentFiles files) {
     /** @param request the same each time that it is sent */
     Future<Binary> keep(Caller caller, JsonNode resource, String request) {
         return work.compute(() -> LargeData.decode(resource.path("data").asText())
-                        .orElseThrow(() -> Problems.malformed("Binary.data must be there, and be base64.")
-                                .exception()))
+                        .orElseThrow(() -> Problems.malformed("Binary.data must be there, and be base64.")))
                 .compose(bytes -> files.keep(bytes, request))
                 .compose(kept ->
                         describe(caller, kept, resource.path("contentType").asText()));

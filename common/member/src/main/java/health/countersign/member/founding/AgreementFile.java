@@ -1,5 +1,6 @@
 package health.countersign.member.founding;
 
+import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.EndorsementPolicy;
 import health.countersign.domain.Fields;
 import health.countersign.domain.MalformedException;
@@ -14,10 +15,8 @@ import health.countersign.member.keys.Founder;
 import health.countersign.member.keys.Sealers;
 import java.nio.file.Path;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** What founders agree on, as a file: a consortium document without keys and signatures. */
@@ -56,9 +55,7 @@ public final class AgreementFile {
                 fields.has("seal") ? policy("/seal", fields.string("seal")) : Sealers.usual(founders),
                 fields.index("lanes", MOST_LANES),
                 fields.string("ledger"),
-                fields.has("partners")
-                        ? Optional.of(fields.object("partners", AgreementFile::partners))
-                        : Optional.empty());
+                fields.ifThere("partners", ConsortiumDocument::partners));
         fields.end();
         return agreement;
     }
@@ -72,17 +69,6 @@ public final class AgreementFile {
         }
     }
 
-    private static Map<OrganizationId, List<OrganizationId>> partners(Object tree) {
-        Fields fields = Fields.of(tree);
-        Map<OrganizationId, List<OrganizationId>> partners = new HashMap<>();
-        for (Object member : ((Map<?, ?>) tree).keySet()) {
-            partners.put(
-                    new OrganizationId((String) member),
-                    fields.list((String) member, id -> new OrganizationId((String) id)));
-        }
-        return partners;
-    }
-
     private static Founder founder(Object tree) {
         return Fields.read(
                 tree,
@@ -94,9 +80,8 @@ public final class AgreementFile {
         Fields fields = Fields.of(tree);
         Map<Section, SectionTerms> sections = new EnumMap<>(Section.class);
         for (Section section : Section.values()) {
-            if (fields.has(section.wire())) {
-                sections.put(section, fields.object(section.wire(), each -> terms(section, each)));
-            }
+            fields.ifThere(section.wire(), each -> terms(section, each))
+                    .ifPresent(terms -> sections.put(section, terms));
         }
         fields.end();
         return sections;
@@ -112,6 +97,6 @@ public final class AgreementFile {
     }
 
     private static Set<Role> roles(Fields fields, String name) {
-        return Set.copyOf(fields.list(name, role -> new Role((String) role)));
+        return Set.copyOf(fields.values(name, Role::new));
     }
 }

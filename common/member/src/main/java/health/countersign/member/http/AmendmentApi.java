@@ -21,8 +21,9 @@ import health.countersign.member.view.StatusReport;
 import health.countersign.member.view.StrandedCards;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
+import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.JsonBody;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -35,26 +36,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The endpoints for amendments: those that hold, those that members sign, and how the consortium is. */
-final class AmendmentApi {
+record AmendmentApi(
+        MemberIdentity self,
+        StoreExecutor work,
+        AmendmentHandler desk,
+        Certificates certificates,
+        InstantSource clock,
+        ProposalReport proposals,
+        ReadRecorder recorder) {
     private static final ObjectMapper JSON = new ObjectMapper();
-
-    private final MemberIdentity self;
-    private final StoreExecutor work;
-    private final AmendmentHandler desk;
-    private final Certificates certificates;
-    private final InstantSource clock;
-    private final ProposalReport proposals;
-    private final ReadRecorder recorder;
-
-    AmendmentApi(MemberApi.Dependencies inside, ReadRecorder recorder) {
-        this.self = inside.self();
-        this.work = inside.work();
-        this.desk = inside.amendments();
-        this.certificates = inside.certificates();
-        this.clock = inside.clock();
-        this.proposals = new ProposalReport(self, inside.sentences());
-        this.recorder = recorder;
-    }
 
     /**
      * Amendments stand on the ledger, and are as public as the consortium file. Dashboards ask for the status from
@@ -83,7 +73,7 @@ final class AmendmentApi {
     }
 
     private void take(RoutingContext context) {
-        Requests.own(context, Scopes.WRITE, self.id());
+        Bearer.own(context, Scopes.WRITE, self.id());
         JsonBody.tree(context)
                 .compose(tree -> work.compute(() -> ballot(Amendment.of(tree))))
                 .compose(ballot -> isEntered(ballot.amendment(), self.epoch())
@@ -104,12 +94,11 @@ final class AmendmentApi {
         requireFollows(latest, amendment);
         return desk.ballots()
                 .with(amendment)
-                .orElseThrow(() -> Problem.of(
-                                422,
-                                "amendment-unsigned",
-                                "Amendment not signed",
-                                "No member has signed the amendment with the recovery key that it has now.")
-                        .exception());
+                .orElseThrow(() -> new ProblemException(
+                        422,
+                        "amendment-unsigned",
+                        "Amendment not signed",
+                        "No member has signed the amendment with the recovery key that it has now."));
     }
 
     private static boolean isEntered(Amendment amendment, Epoch latest) {
@@ -124,20 +113,19 @@ final class AmendmentApi {
                 .document()
                 .previous()
                 .equals(Optional.of(latest.document().hash()))) {
-            throw Problem.of(
-                            409,
-                            "amendment-outdated",
-                            "Amendment of another version",
-                            "The amendment does not follow version %d, which holds now. Draft it again."
-                                    .formatted(latest.version()))
-                    .exception();
+            throw new ProblemException(
+                    409,
+                    "amendment-outdated",
+                    "Amendment of another version",
+                    "The amendment does not follow version %d, which holds now. Draft it again."
+                            .formatted(latest.version()));
         }
         Optional<String> flaw = AmendmentForm.flaw(latest, amendment)
                 .or(() -> Optional.of("it names a form that this service cannot read")
                         .filter(unknown -> !Form.known().containsAll(amendment.forms())));
         if (flaw.isPresent()) {
-            throw Problem.of(422, "amendment-flawed", "Flawed amendment", "It can never count: " + flaw.get() + ".")
-                    .exception();
+            throw new ProblemException(
+                    422, "amendment-flawed", "Flawed amendment", "It can never count: " + flaw.get() + ".");
         }
     }
 
@@ -151,7 +139,7 @@ final class AmendmentApi {
     }
 
     private void preview(RoutingContext context) {
-        Caller caller = Requests.own(context, Scopes.READ, self.id());
+        Caller caller = Bearer.own(context, Scopes.READ, self.id());
         Optional<String> purpose = Purpose.of(context.request());
         JsonBody.tree(context)
                 .compose(tree -> work.read(session -> stranded(session, Amendment.of(tree))))
@@ -187,7 +175,7 @@ final class AmendmentApi {
 
     /** People ask for it when Kafka is away, so it does not wait for that. */
     private void status(RoutingContext context) {
-        Requests.own(context, Scopes.READ, self.id());
+        Bearer.own(context, Scopes.READ, self.id());
         desk.usable()
                 .timeout(3, TimeUnit.SECONDS)
                 .otherwise(false)
@@ -197,7 +185,7 @@ final class AmendmentApi {
     }
 
     private ObjectNode status(Session session) {
-        ObjectNode body = new StatusReport(self, proposals, session).at(clock.instant());
+        ObjectNode body = new StatusReport(self, proposals, session, self.epoch()).at(clock.instant());
         ArrayNode pending = body.putArray("pending");
         desk.ballots().after(self.epoch()).forEach(ballot -> pending.add(standing(ballot)));
         return body.set("certificates", certificates.ends());

@@ -23,7 +23,7 @@ record AttachmentApi(MemberIdentity self, StoreExecutor work, AttachmentFiles fi
 
     private void give(RoutingContext context) {
         OrganizationId asking = Bearer.caller(context, Scopes.ATTACHMENTS).organization();
-        Digest file = file(context.pathParam("file"));
+        Digest file = Requests.named(context, "file", Digest::new);
         HttpServerResponse response = context.response();
         work.read(session -> new Attachments(session)
                         .sections(file).stream()
@@ -31,23 +31,14 @@ record AttachmentApi(MemberIdentity self, StoreExecutor work, AttachmentFiles fi
                 .compose(reader -> reader ? files.has(file) : Future.succeededFuture(false))
                 .compose(here -> here
                         ? files.readEncrypted(file, piece -> begun(response).write(Buffer.buffer(piece)))
-                        : Future.failedFuture(Problems.notFound().exception()))
+                        : Future.failedFuture(Problems.notFound()))
                 .compose(v -> response.end())
-                .onFailure(failure ->
-                        context.fail(response.closed() ? Problems.notFound().exception() : failure));
+                .onFailure(failure -> context.fail(response.closed() ? Problems.notFound() : failure));
     }
 
     private static HttpServerResponse begun(HttpServerResponse response) {
         return response.headWritten()
                 ? response
                 : response.setChunked(true).putHeader("content-type", "application/octet-stream");
-    }
-
-    private static Digest file(String name) {
-        try {
-            return new Digest(name);
-        } catch (IllegalArgumentException noDigest) {
-            throw Problems.notFound().exception();
-        }
     }
 }

@@ -25,13 +25,13 @@ record CardReader(Caller caller) {
         boolean patient = caller.organization().equals(self)
                 && !caller.may(Scopes.READ)
                 && caller.access(Permission.READ, EVERY_TYPE) == FhirAccess.PATIENT;
-        return new CardReader(patient ? caller : Requests.own(context, Scopes.READ, self));
+        return new CardReader(patient ? caller : Bearer.own(context, Scopes.READ, self));
     }
 
     /** To a patient, other cards are not there. */
     void require(Session session, CardId card) {
         if (isPatient() && !own(session).contains(card)) {
-            throw Problems.notFound().exception();
+            throw Problems.notFound();
         }
     }
 

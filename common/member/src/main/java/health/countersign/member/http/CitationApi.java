@@ -35,29 +35,15 @@ import java.util.function.Function;
  * The endpoints at which other parties of a card ask for citations; each one that is given is recorded first, with the
  * reason that the caller states.
  */
-final class CitationApi {
+record CitationApi(
+        MemberIdentity self,
+        StoreExecutor work,
+        ChangeWaiters arrivals,
+        InstantSource clock,
+        ReadRecorder recorder,
+        CitedContents contents) {
     /** Why an organization that writes claims asks, unless it says otherwise. */
     private static final String CLAIM = "claim";
-
-    private final MemberIdentity self;
-    private final StoreExecutor work;
-    private final ChangeWaiters arrivals;
-    private final InstantSource clock;
-    private final ReadRecorder recorder;
-    private final CitedContents contents = new CitedContents();
-
-    CitationApi(
-            MemberIdentity self,
-            StoreExecutor work,
-            ChangeWaiters arrivals,
-            InstantSource clock,
-            ReadRecorder recorder) {
-        this.self = self;
-        this.work = work;
-        this.arrivals = arrivals;
-        this.clock = clock;
-        this.recorder = recorder;
-    }
 
     void mount(Router router) {
         router.get("/v1/cards/:card/changes/:change/citation").handler(this::ofChange);
@@ -87,8 +73,7 @@ final class CitationApi {
         String text = context.request().getParam("reference");
         FhirReference reference = FhirReference.of(text == null ? "" : text);
         if (!reference.isLocal()) {
-            throw Problems.malformed("'reference' must be a reference within the card, such as Encounter/123.")
-                    .exception();
+            throw Problems.malformed("'reference' must be a reference within the card, such as Encounter/123.");
         }
         give(
                 context,
@@ -99,6 +84,7 @@ final class CitationApi {
                         .cite(card, caller.organization(), reference, fields));
     }
 
+    /** Who may ask learns also that there is no such care. */
     private void give(
             RoutingContext context, Caller caller, CardId card, String wanted, Function<Session, Citation> office) {
         Optional<FhirReference> visit = Requests.visit(context);
@@ -111,7 +97,8 @@ final class CitationApi {
                 .or(() -> Purpose.of(context.request()))
                 .or(() -> usualReason(caller.organization()));
         cite(card, giving, clock.millis() + Requests.waitMillis(context))
-                .recover(failure -> notThere(caller, card, wanted, reason, failure))
+                .recover(failure -> ReadRecorder.ifTold(
+                        failure, 409, () -> recorder.record(caller, card, "no citation of " + wanted, reason)))
                 .compose(given ->
                         recorder.record(caller, card, given.what(), reason).map(given))
                 .compose(given -> Answer.json(
@@ -130,25 +117,14 @@ final class CitationApi {
         }
     }
 
-    /** Who may ask learns also that there is no such care. */
-    private Future<Given> notThere(
-            Caller caller, CardId card, String wanted, Optional<String> reason, Throwable failure) {
-        boolean told =
-                failure instanceof ProblemException known && known.problem().status() == 409;
-        Future<Void> recorded =
-                told ? recorder.record(caller, card, "no citation of " + wanted, reason) : Future.succeededFuture();
-        return recorded.compose(v -> Future.failedFuture(failure));
-    }
-
     /** Waits for what is about to be confirmed, as long as the caller would. */
     private Future<Given> cite(CardId card, Function<Session, Given> giving, long until) {
-        long left = arrivals.patience(until - clock.millis());
-        Future<Void> arrival = left > 0 ? arrivals.next(card, left) : Future.succeededFuture();
-        return work.read(giving).recover(failure -> {
-            boolean mayCome =
-                    failure instanceof ProblemException known && known.problem().retryable();
-            return left > 0 && mayCome ? arrival.compose(v -> cite(card, giving, until)) : Future.failedFuture(failure);
-        });
+        return arrivals.until(
+                card,
+                () -> until - clock.millis(),
+                () -> work.read(giving),
+                seen -> seen.cause() instanceof ProblemException known
+                        && known.problem().retryable());
     }
 
     private Optional<String> usualReason(OrganizationId requester) {

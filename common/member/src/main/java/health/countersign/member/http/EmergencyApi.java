@@ -7,23 +7,26 @@ import health.countersign.domain.Form;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.member.emergency.Emergency;
+import health.countersign.member.emergency.EmergencyElsewhere;
 import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.review.resource.Permit;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.entry.JoinedCards;
 import health.countersign.member.store.ledger.Cards;
-import health.countersign.member.store.proposal.Repeats;
 import health.countersign.member.submit.Entitlement;
+import health.countersign.member.submit.Submitter;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.JsonBody;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,19 +34,15 @@ import java.util.Optional;
  * {@code POST /v1/cards/{card}/emergency}: a clinician asks her own service, which asks a party of the card at the same
  * endpoint unless it is one.
  */
-final class EmergencyApi {
+record EmergencyApi(
+        MemberIdentity self,
+        StoreExecutor work,
+        Submitter submitter,
+        InstantSource clock,
+        EmergencyElsewhere elsewhere,
+        ReadRecorder recorder) {
 
     private static final int LONGEST_REASON = 190;
-
-    private final MemberIdentity self;
-    private final MemberApi.Dependencies inside;
-    private final ReadRecorder recorder;
-
-    EmergencyApi(MemberApi.Dependencies inside, ReadRecorder recorder) {
-        this.self = inside.self();
-        this.inside = inside;
-        this.recorder = recorder;
-    }
 
     void mount(Router router) {
         router.post("/v1/cards/:card/emergency").handler(this::open);
@@ -54,19 +53,16 @@ final class EmergencyApi {
         Caller caller = Bearer.caller(context, own ? Scopes.READ : Scopes.EMERGENCY);
         CardId card = Requests.card(context);
         if (!self.document().reads(caller.organization(), Section.MEDICAL)) {
-            throw Problems.forbidden("Only organizations that read the section medical open cards in an emergency.")
-                    .exception();
+            throw Problems.forbidden("Only organizations that read the section medical open cards in an emergency.");
         }
         JsonBody.fields(context)
-                .map(fields -> new Emergency(
-                        caller.organization(), reason(fields), inside.clock().instant()))
-                .compose(emergency -> inside.work()
-                        .read(session -> writers(session, card, own))
+                .map(fields -> new Emergency(caller.organization(), reason(fields), clock.instant()))
+                .compose(emergency -> work.read(session -> writers(session, card, own))
                         .compose(writers -> recorder.record(
                                         caller, card, "emergency", Optional.of("ETREAT: " + emergency.reason()))
                                 .compose(v -> writers.contains(self.id())
                                         ? write(card, emergency)
-                                        : inside.elsewhere().emergencies().ask(writers, card, emergency.reason()))))
+                                        : elsewhere.ask(writers, card, emergency.reason()))))
                 .compose(answer -> Answer.json(202, answer.toBuffer()).send(context))
                 .onFailure(context::fail);
     }
@@ -91,32 +87,25 @@ final class EmergencyApi {
                         .filter(party -> epoch.document().writes(party, Section.CONSENT))
                         .toList())
                 .filter(all -> own || all.contains(self.id()))
-                .orElseThrow(() -> Problems.notFound().exception());
+                .orElseThrow(Problems::notFound);
         Entitlement.require(epoch, Form.CONSENT);
         Entitlement.requireNotErased(session, card);
         if (epoch.amendment().filter(Permit::areEnforced).isEmpty()) {
-            throw Problem.of(
-                            422,
-                            "consent-not-enforced",
-                            "Consents are not enforced",
-                            "Not every member reads the section consent.")
-                    .exception();
+            throw new ProblemException(
+                    422,
+                    "consent-not-enforced",
+                    "Consents are not enforced",
+                    "Not every member reads the section consent.");
         }
         return writers;
     }
 
     private Future<JsonObject> write(CardId card, Emergency emergency) {
-        return inside.work()
-                .read(session -> new JoinedCards(session)
+        return work.read(session -> new JoinedCards(session)
                         .patient(card)
-                        .orElseThrow(() -> Problems.unavailable("The Patient of this card is not here.")
-                                .exception()))
+                        .orElseThrow(() -> Problems.unavailable("The Patient of this card is not here.")))
                 .map(patient -> emergency.submission(card, patient.id()))
-                .compose(submission -> inside.way()
-                        .submitter()
-                        .post(
-                                submission,
-                                (session, parcel) -> new Repeats(session).add(parcel.change(), submission.deadline())))
+                .compose(submitter::post)
                 .map(parcel -> Emergency.answer(card, parcel.change(), emergency.until()));
     }
 }

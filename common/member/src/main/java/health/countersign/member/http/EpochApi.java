@@ -13,8 +13,9 @@ import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.ledger.Amendments;
+import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.JsonBody;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -29,7 +30,7 @@ record EpochApi(MemberIdentity self, StoreExecutor work, AmendmentHandler desk) 
     }
 
     private void lanes(RoutingContext context) {
-        Requests.own(context, Scopes.READ, self.id());
+        Bearer.own(context, Scopes.READ, self.id());
         work.read(session -> IntStream.range(0, self.document().lanes())
                         .mapToObj(new Amendments(session)::version)
                         .toList())
@@ -48,7 +49,7 @@ record EpochApi(MemberIdentity self, StoreExecutor work, AmendmentHandler desk) 
     }
 
     private void seal(RoutingContext context) {
-        Requests.own(context, Scopes.WRITE, self.id());
+        Bearer.own(context, Scopes.WRITE, self.id());
         JsonBody.fields(context)
                 .map(this::seal)
                 .compose(seal -> work.read(session -> verified(session, seal)))
@@ -66,12 +67,11 @@ record EpochApi(MemberIdentity self, StoreExecutor work, AmendmentHandler desk) 
                 .map(BatchDrafted::batch)
                 .filter(draft -> draft.message().equals(message))
                 .map(draft -> new Seal(draft, self.id(), signature))
-                .orElseThrow(() -> Problem.of(
-                                409,
-                                "draft-outdated",
-                                "Draft not known",
-                                "No such draft of an epoch waits on this lane now. Read the drafts again.")
-                        .exception());
+                .orElseThrow(() -> new ProblemException(
+                        409,
+                        "draft-outdated",
+                        "Draft not known",
+                        "No such draft of an epoch waits on this lane now. Read the drafts again."));
     }
 
     private Seal verified(Session session, Seal seal) {
@@ -81,11 +81,10 @@ record EpochApi(MemberIdentity self, StoreExecutor work, AmendmentHandler desk) 
                 .organization(self.id())
                 .filter(own -> self.signatures().verifies(own.keys().recovery(), message, seal.signature()))
                 .map(own -> seal)
-                .orElseThrow(() -> Problem.of(
-                                422,
-                                "seal-invalid",
-                                "Invalid seal",
-                                "The signature is not that of the recovery key that this organization has on the lane.")
-                        .exception());
+                .orElseThrow(() -> new ProblemException(
+                        422,
+                        "seal-invalid",
+                        "Invalid seal",
+                        "The signature is not that of the recovery key that this organization has on the lane."));
     }
 }

@@ -8,16 +8,20 @@ import health.countersign.domain.Fields;
 import health.countersign.domain.Section;
 import health.countersign.member.erase.ErasureWords;
 import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.proposal.Proposals;
+import health.countersign.member.submit.Submitter;
 import health.countersign.member.view.ProposalReport;
 import health.countersign.member.view.ProposalReport.Report;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.JsonBody;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
@@ -26,19 +30,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The endpoints with which people propose an erasure, find those that are not decided, and answer them. */
-final class ErasureApi {
-
-    private final MemberIdentity self;
-    private final MemberApi.Dependencies inside;
-    private final ProposalReport reports;
-    private final ReadRecorder recorder;
-
-    ErasureApi(MemberApi.Dependencies inside, ReadRecorder recorder) {
-        this.self = inside.self();
-        this.inside = inside;
-        this.reports = new ProposalReport(self, inside.sentences());
-        this.recorder = recorder;
-    }
+record ErasureApi(
+        MemberIdentity self,
+        StoreExecutor work,
+        Submitter submitter,
+        InstantSource clock,
+        ProposalReport reports,
+        ReadRecorder recorder) {
 
     void mount(Router router) {
         router.post("/v1/cards/:card/erasures").handler(this::propose);
@@ -47,16 +45,15 @@ final class ErasureApi {
     }
 
     private void propose(RoutingContext context) {
-        Caller caller = Requests.own(context, Scopes.ERASE, self.id());
+        Caller caller = Bearer.own(context, Scopes.ERASE, self.id());
         CardId card = Requests.card(context);
         Optional<String> purpose = Purpose.of(context.request());
         JsonBody.fields(context)
                 .map(ErasureApi::section)
-                .compose(section -> inside.work()
-                        .write(session -> new ErasureWords(self, session)
-                                .propose(card, section, inside.clock().instant())))
+                .compose(section ->
+                        work.write(session -> new ErasureWords(self, session).propose(card, section, clock.instant())))
                 .compose(parcel -> Future.all(
-                                inside.way().submitter().send(parcel),
+                                submitter.send(parcel),
                                 recorder.record(caller, card, "erasure " + parcel.change(), purpose))
                         .compose(both -> SubmitApi.accepted(parcel).send(context)))
                 .onFailure(context::fail);
@@ -74,10 +71,9 @@ final class ErasureApi {
     }
 
     private void list(RoutingContext context) {
-        Caller caller = Requests.own(context, Scopes.READ, self.id());
+        Caller caller = Bearer.own(context, Scopes.READ, self.id());
         Optional<String> purpose = Purpose.of(context.request());
-        inside.work()
-                .read(this::undecided)
+        work.read(this::undecided)
                 .compose(found -> {
                     ObjectNode body = JsonNodeFactory.instance.objectNode();
                     body.putArray("erasures")
@@ -102,20 +98,16 @@ final class ErasureApi {
     }
 
     private void answer(RoutingContext context) {
-        Caller caller = Requests.own(context, Scopes.ERASE, self.id());
+        Caller caller = Bearer.own(context, Scopes.ERASE, self.id());
         ChangeId change = Requests.change(context);
         Optional<String> purpose = Purpose.of(context.request());
         JsonBody.fields(context)
                 .map(this::keepUntil)
-                .compose(keepUntil -> inside.work()
-                        .write(session -> Map.entry(
-                                new ErasureWords(self, session).answer(change, keepUntil),
-                                new Proposals(session)
-                                        .summary(change)
-                                        .orElseThrow()
-                                        .card())))
+                .compose(keepUntil -> work.write(session -> Map.entry(
+                        new ErasureWords(self, session).answer(change, keepUntil),
+                        new Proposals(session).summary(change).orElseThrow().card())))
                 .compose(given -> Future.all(
-                        inside.way().submitter().send(given.getKey(), given.getValue()),
+                        submitter.send(given.getKey(), given.getValue()),
                         recorder.record(caller, given.getValue(), "answer to erasure " + change, purpose)))
                 .compose(both -> context.response().setStatusCode(204).end())
                 .onFailure(context::fail);
@@ -131,7 +123,7 @@ final class ErasureApi {
         String text = fields.string("keepUntil");
         fields.end();
         return Optional.of(day(text)
-                .filter(day -> !day.isBefore(LocalDate.ofInstant(inside.clock().instant(), ZoneOffset.UTC)))
+                .filter(day -> !day.isBefore(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC)))
                 .orElseThrow(
                         () -> fields.malformed("keepUntil", "'keepUntil' must be a coming day, such as 2036-12-31")));
     }

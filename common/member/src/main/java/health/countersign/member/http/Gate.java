@@ -1,7 +1,7 @@
 package health.countersign.member.http;
 
 import health.countersign.member.view.CatchUp;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
 
@@ -9,14 +9,8 @@ import io.vertx.ext.web.RoutingContext;
  * Lets requests pass when the read model can be asked: until it has read what there is, it would say that there is
  * none.
  */
-public final class Gate implements Handler<RoutingContext> {
+public record Gate(CatchUp view) implements Handler<RoutingContext> {
     private static final String BEHIND = Gate.class.getName();
-
-    private final CatchUp view;
-
-    public Gate(CatchUp view) {
-        this.view = view;
-    }
 
     /** Whether the answer to this request may be old, which it must say. */
     public static boolean isBehind(RoutingContext context) {
@@ -26,7 +20,14 @@ public final class Gate implements Handler<RoutingContext> {
     @Override
     public void handle(RoutingContext context) {
         switch (view.state()) {
-            case FILLING -> throw filling().exception();
+            case FILLING ->
+                throw new ProblemException(
+                                503,
+                                "starting",
+                                "Records not complete yet",
+                                "This service has just started and is still reading what other organizations wrote."
+                                        + " Try again.")
+                        .retry();
             case BEHIND -> {
                 context.put(BEHIND, true);
                 context.response()
@@ -35,14 +36,5 @@ public final class Gate implements Handler<RoutingContext> {
             }
             case CURRENT -> context.next();
         }
-    }
-
-    private static Problem filling() {
-        return Problem.of(
-                        503,
-                        "starting",
-                        "Records not complete yet",
-                        "This service has just started and is still reading what other organizations wrote. Try again.")
-                .retry();
     }
 }

@@ -12,7 +12,6 @@ import health.countersign.member.store.proposal.Outbox;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.JsonBody;
-import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import io.vertx.core.Future;
@@ -47,8 +46,7 @@ record Idempotency(StoreExecutor work, InstantSource clock) {
         }
         if (!SHAPE.matcher(value).matches()) {
             return Future.failedFuture(
-                    Problems.malformed("An Idempotency-Key must have 1 to 255 visible ASCII characters.")
-                            .exception());
+                    Problems.malformed("An Idempotency-Key must have 1 to 255 visible ASCII characters."));
         }
         Once.Key key = new Once.Key(caller.organization().value(), caller.subject(), value);
         String digest = digest(context);
@@ -58,27 +56,24 @@ record Idempotency(StoreExecutor work, InstantSource clock) {
         return work.write(session -> new Once(session).find(key).map(made -> known(session, made, digest)))
                 .compose(known -> known.map(Future::succeededFuture).orElseGet(() -> submit.apply(keeper)))
                 .recover(failure -> Future.failedFuture(
-                        failure instanceof MadeException first ? atOnce(first.made(), digest) : failure));
+                        failure instanceof MadeException first
+                                ? (first.made().digest().equals(digest) ? inProgress() : mismatch())
+                                : failure));
     }
 
     /** A request whose proposal the log has not shown is still in progress, whoever began it. */
     private static Answer known(Session session, Made made, String digest) {
         if (!made.digest().equals(digest)) {
-            throw mismatch().exception();
+            throw mismatch();
         }
         if (new Outbox(session).holds(made.change())) {
-            throw inProgress().exception();
+            throw inProgress();
         }
         return answer(made.answer());
     }
 
-    /** Two requests came at the same time. */
-    private static ProblemException atOnce(Made first, String digest) {
-        return (first.digest().equals(digest) ? inProgress() : mismatch()).exception();
-    }
-
-    private static Problem inProgress() {
-        return Problem.of(
+    private static ProblemException inProgress() {
+        return new ProblemException(
                         409,
                         "idempotency-running",
                         "Request in progress",
@@ -86,8 +81,8 @@ record Idempotency(StoreExecutor work, InstantSource clock) {
                 .retry();
     }
 
-    private static Problem mismatch() {
-        return Problem.of(
+    private static ProblemException mismatch() {
+        return new ProblemException(
                 422,
                 "idempotency-mismatch",
                 "Idempotency-Key already used",

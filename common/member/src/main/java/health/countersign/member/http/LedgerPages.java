@@ -25,7 +25,6 @@ record LedgerPages(Ledger ledger) {
                 .recover(failure -> Future.failedFuture(
                         failure instanceof LedgerException
                                 ? Problems.unavailable("The ledger does not respond. Repeat the request later.")
-                                        .exception()
                                 : failure));
     }
 
@@ -46,8 +45,7 @@ record LedgerPages(Ledger ledger) {
     private Future<Transaction> find(String id) {
         return ledger.find(id)
                 .map(found -> found.orElseThrow(
-                        () -> Problems.unavailable("The ledger node is behind. Repeat the request later.")
-                                .exception()));
+                        () -> Problems.unavailable("The ledger node is behind. Repeat the request later.")));
     }
 
     /** Whole transactions, byte for byte. */

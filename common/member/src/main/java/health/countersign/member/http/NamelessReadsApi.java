@@ -38,17 +38,16 @@ record NamelessReadsApi(MemberIdentity self, StoreExecutor work, ReadsElsewhere 
         Caller caller = Bearer.caller(context);
         Optional<CardReader> patient = patient(context, caller);
         CardId card = Requests.card(context);
-        OrganizationId service = Requests.organization(context);
+        OrganizationId service = Requests.named(context, "organization", OrganizationId::new);
         Optional<String> purpose = Purpose.of(context.request());
         boolean here = service.equals(self.id());
         if (!here && patient.isEmpty()) {
-            throw Problems.notFound().exception();
+            throw Problems.notFound();
         }
-        work.read(session -> {
+        work.check(session -> {
                     patient.ifPresent(reader -> reader.require(session, card));
                     requireParty(session, card, caller.organization());
                     requireParty(session, card, service);
-                    return null;
                 })
                 .compose(v -> here ? own(card, page) : Future.succeededFuture(Optional.<NamelessReads>empty()))
                 .compose(own -> recorder.record(caller, card, here ? "reads" : "reads at " + service, purpose)
@@ -65,8 +64,7 @@ record NamelessReadsApi(MemberIdentity self, StoreExecutor work, ReadsElsewhere 
         }
         CardReader reader = CardReader.of(context, self.id());
         if (!reader.isPatient()) {
-            throw Problems.forbidden("Only patients may ask who read their records at other organizations.")
-                    .exception();
+            throw Problems.forbidden("Only patients may ask who read their records at other organizations.");
         }
         return Optional.of(reader);
     }
@@ -77,7 +75,7 @@ record NamelessReadsApi(MemberIdentity self, StoreExecutor work, ReadsElsewhere 
                 && self.document().organization(organization).isPresent()
                 && new CardReaders(session).of(card).contains(organization);
         if (!hasRead && !self.shares(session, card, organization)) {
-            throw Problems.notFound().exception();
+            throw Problems.notFound();
         }
     }
 

@@ -24,8 +24,7 @@ record PersonSearch(PatientKey person, String query) {
         Optional<PersonSearch> patient =
                 parameter(context, PATIENT).map(text -> of(PATIENT, text, PatientKey.ofId(text)));
         if (identifier.isPresent() && patient.isPresent()) {
-            throw Problems.malformed("Use either 'identifier' or 'patient', not both.")
-                    .exception();
+            throw Problems.malformed("Use either 'identifier' or 'patient', not both.");
         }
         return identifier.or(() -> patient);
     }
@@ -33,7 +32,7 @@ record PersonSearch(PatientKey person, String query) {
     private static Optional<String> parameter(RoutingContext context, String name) {
         Optional<String> text = Optional.ofNullable(context.request().getParam(name));
         if (text.filter(value -> value.isEmpty() || value.endsWith("|")).isPresent()) {
-            throw Problems.malformed("'%s' has no value.".formatted(name)).exception();
+            throw Problems.malformed("'%s' has no value.".formatted(name));
         }
         return text;
     }

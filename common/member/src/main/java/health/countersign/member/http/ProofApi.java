@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.ledger.Ledger;
 import health.countersign.ledger.Transaction;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.StoreExecutor;
@@ -16,6 +15,7 @@ import health.countersign.member.view.Proofs.Opened;
 import health.countersign.member.view.Proofs.Page;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
+import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
@@ -28,18 +28,7 @@ import java.util.function.Function;
  * The endpoints for whoever checks what this service says: the consortium with its keys, and changes with all that was
  * signed, as the ledger has it.
  */
-final class ProofApi {
-    private final MemberIdentity self;
-    private final StoreExecutor work;
-    private final LedgerPages ledger;
-    private final ReadRecorder recorder;
-
-    ProofApi(MemberIdentity self, StoreExecutor work, Ledger ledger, ReadRecorder recorder) {
-        this.self = self;
-        this.work = work;
-        this.ledger = new LedgerPages(ledger);
-        this.recorder = recorder;
-    }
+record ProofApi(MemberIdentity self, StoreExecutor work, LedgerPages ledger, ReadRecorder recorder) {
 
     /** Public keys are for everybody. */
     void mountOpen(Router router) {
@@ -89,7 +78,7 @@ final class ProofApi {
 
     /** All that the ledger has of the card's lane, whatever of it stands: only that shows that nothing is missing. */
     private void lane(RoutingContext context) {
-        Caller caller = Requests.own(context, Scopes.READ, self.id());
+        Caller caller = Bearer.own(context, Scopes.READ, self.id());
         CardId card = Requests.card(context);
         Optional<String> after = Requests.afterTransaction(context);
         Optional<String> purpose = Purpose.of(context.request());

@@ -1,7 +1,5 @@
 package health.countersign.member.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,16 +10,17 @@ import health.countersign.member.cite.UnclaimedCitations;
 import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.ledger.MissingContents;
 import health.countersign.member.store.reads.EarlierReads;
 import health.countersign.member.store.reads.Reads;
 import health.countersign.member.view.CardReport;
-import health.countersign.member.view.FindingTexts;
 import health.countersign.member.view.ProposalReport;
 import health.countersign.member.view.ProposalReport.Report;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
+import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Future;
@@ -31,38 +30,19 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** The endpoints for reading: cards, their history, proposals. Whatever tells of a patient is recorded first. */
-final class ReadApi {
-    private static final JsonMapper JSON = new JsonMapper();
-
-    private final MemberIdentity self;
-    private final StoreExecutor work;
-    private final ChangeWaiters arrivals;
-    private final InstantSource clock;
-    private final FindingTexts sentences;
-    private final ProposalReport proposals;
-    private final CardReport cards;
-    private final ReadRecorder recorder;
-
-    ReadApi(
-            MemberIdentity self,
-            StoreExecutor work,
-            ChangeWaiters arrivals,
-            InstantSource clock,
-            FindingTexts sentences,
-            ReadRecorder recorder) {
-        this.self = self;
-        this.work = work;
-        this.arrivals = arrivals;
-        this.clock = clock;
-        this.sentences = sentences;
-        this.proposals = new ProposalReport(self, sentences);
-        this.cards = new CardReport(self, proposals);
-        this.recorder = recorder;
-    }
+record ReadApi(
+        MemberIdentity self,
+        StoreExecutor work,
+        ChangeWaiters arrivals,
+        InstantSource clock,
+        ProposalReport proposals,
+        CardReport cards,
+        ReadRecorder recorder) {
 
     void mount(Router router) {
         router.get("/v1/catalogue").handler(this::catalogue);
@@ -76,11 +56,9 @@ final class ReadApi {
     }
 
     private void catalogue(RoutingContext context) {
-        Requests.own(context, Scopes.READ, self.id());
+        Bearer.own(context, Scopes.READ, self.id());
         ObjectNode body = JsonNodeFactory.instance.objectNode();
-        sentences.all().entrySet().stream()
-                .sorted(java.util.Map.Entry.comparingByKey())
-                .forEach(entry -> body.put(entry.getKey(), entry.getValue()));
+        new TreeMap<>(proposals.sentences().all()).forEach(body::put);
         json(body).send(context);
     }
 
@@ -88,13 +66,12 @@ final class ReadApi {
         Optional<PersonSearch> search = PersonSearch.of(context);
         CardReader reader = search.isEmpty()
                 ? CardReader.of(context, self.id())
-                : new CardReader(Requests.own(context, Scopes.READ, self.id()));
+                : new CardReader(Bearer.own(context, Scopes.READ, self.id()));
         Optional<CardId> after = Requests.after(context);
         int limit = Requests.limit(context);
         Optional<String> purpose = Purpose.of(context.request());
         if (search.isPresent() && !self.reads(Section.IDENTITY)) {
-            throw Problems.forbidden("This organization does not read who the patients are.")
-                    .exception();
+            throw Problems.forbidden("This organization does not read who the patients are.");
         }
         work.read(session -> search.map(wanted -> {
                             List<CardId> found = cards.page(session, wanted.person(), after, limit);
@@ -154,12 +131,13 @@ final class ReadApi {
                     });
                 })
                 .compose(answer -> answer.isEmpty()
-                        ? Future.failedFuture(Problems.notFound().exception())
+                        ? Future.failedFuture(Problems.notFound())
                         : recorder.record(reader.caller(), card, what, purpose).map(answer.get()))
                 .compose(answer -> answer.send(context))
                 .onFailure(context::fail);
     }
 
+    /** A replica of the first version may still record in the read model. */
     private void reads(RoutingContext context) {
         CardReader reader = CardReader.of(context, self.id());
         CardId card = Requests.card(context);
@@ -167,12 +145,11 @@ final class ReadApi {
         ReadsPage page = ReadsPage.of(context);
         work.read(session -> {
                     reader.require(session, card);
-                    return card.equals(Reads.NOBODY)
-                            || cards.visible(session, card).isPresent();
+                    return card.equals(Reads.NOBODY) || self.sees(session, card).isPresent();
                 })
                 .compose(visible -> !visible
-                        ? Future.failedFuture(Problems.notFound().exception())
-                        : work.write(session -> takeOver(session, card)))
+                        ? Future.failedFuture(Problems.notFound())
+                        : work.change(session -> new EarlierReads(session).takeOver(card)))
                 .compose(v -> work.read(session -> page.read(session, card)))
                 .compose(answer ->
                         recorder.record(reader.caller(), card, "reads", purpose).map(answer))
@@ -181,7 +158,7 @@ final class ReadApi {
     }
 
     private void unclaimed(RoutingContext context) {
-        Caller caller = Requests.own(context, Scopes.READ, self.id());
+        Caller caller = Bearer.own(context, Scopes.READ, self.id());
         Optional<String> purpose = Purpose.of(context.request());
         ReadsPage page = ReadsPage.of(context);
         work.read(session ->
@@ -198,14 +175,8 @@ final class ReadApi {
                 .onFailure(context::fail);
     }
 
-    /** A replica of the first version may still record in the read model. */
-    private static Void takeOver(Session session, CardId card) {
-        new EarlierReads(session).takeOver(card);
-        return null;
-    }
-
     private void proposal(RoutingContext context) {
-        Caller caller = Requests.own(context, Scopes.READ, self.id());
+        Caller caller = Bearer.own(context, Scopes.READ, self.id());
         ChangeId change = Requests.change(context);
         Optional<String> purpose = Purpose.of(context.request());
         long wait = Requests.waitMillis(context);
@@ -219,17 +190,14 @@ final class ReadApi {
 
     /** The report once it is final, or what there is when the time is over. */
     private Future<Report> report(ChangeId change, long until) {
-        long left = arrivals.patience(until - clock.millis());
-        Future<Void> arrival = left > 0 ? arrivals.next(change, left) : Future.succeededFuture();
-        return work.read(session -> proposals.whole(session, change)).compose(report -> {
-            boolean wait = left > 0 && report.map(found -> !found.isFinal()).orElse(true);
-            if (wait) {
-                return arrival.compose(v -> report(change, until));
-            }
-            return report.filter(found -> self.isConcerned(found.header()))
-                    .map(Future::succeededFuture)
-                    .orElseGet(() -> Future.failedFuture(Problems.notFound().exception()));
-        });
+        return arrivals.until(
+                        change,
+                        () -> until - clock.millis(),
+                        () -> work.read(session -> proposals.whole(session, change)),
+                        seen -> seen.succeeded()
+                                && seen.result().filter(Report::isFinal).isEmpty())
+                .map(report ->
+                        report.filter(found -> self.isConcerned(found.header())).orElseThrow(Problems::notFound));
     }
 
     /** To whoever waited in vain: why, if this service knows. */
@@ -243,10 +211,6 @@ final class ReadApi {
     }
 
     static Answer json(ObjectNode body) {
-        try {
-            return Answer.json(200, Buffer.buffer(JSON.writeValueAsBytes(body)));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree of JSON is JSON", e);
-        }
+        return Answer.json(200, Buffer.buffer(FhirJson.bytes(body)));
     }
 }

@@ -6,6 +6,7 @@ import health.countersign.member.store.reads.Reads;
 import health.countersign.member.store.reads.Reads.Reading;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.PassingFailure;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Future;
 import java.time.InstantSource;
@@ -13,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +65,13 @@ public final class ReadRecorder {
         return reason.filter(ReadRecorder::isEmergency).isPresent() && late < MOST_LATE
                 ? recordSoon(readings)
                 : write(readings);
+    }
+
+    /** Passes on a failure, and records it first if it has the status by which the caller learns something. */
+    public static <T> Future<T> ifTold(Throwable failure, int status, Supplier<Future<Void>> recording) {
+        boolean told =
+                failure instanceof ProblemException known && known.problem().status() == status;
+        return told ? recording.get().compose(v -> Future.failedFuture(failure)) : Future.failedFuture(failure);
     }
 
     /** A code alone, or with words such as {@code ETREAT: unconscious after a fall}. */

@@ -22,38 +22,28 @@ record ReadsPage(long after, int limit) {
     }
 
     Answer read(Session session, CardId card) {
-        List<Recorded> page = new Reads(session).of(card, after, limit);
-        ObjectNode body = JsonNodeFactory.instance.objectNode();
-        ArrayNode reads = body.putArray("reads");
-        page.forEach(recorded -> add(reads.addObject(), recorded));
-        Answer answer = ReadApi.json(body);
-        return page.size() < limit ? answer : answer.with("link", next(card, page.get(limit - 1)));
-    }
-
-    private String next(CardId card, Recorded last) {
-        return "</v1/cards/%s/reads?after=%d&limit=%d>; rel=\"next\""
-                .formatted(card.value(), last.place().length(), Math.min(limit, Requests.MOST));
+        return page(new Reads(session).of(card, after, limit), "/v1/cards/%s/reads".formatted(card.value()), false);
     }
 
     /** Citations that no claim followed, of all cards. */
     Answer unclaimed(List<Recorded> page) {
+        return page(page, "/v1/reads/unclaimed", true);
+    }
+
+    private Answer page(List<Recorded> page, String path, boolean withCards) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         ArrayNode reads = body.putArray("reads");
-        page.forEach(recorded -> {
-            add(reads.addObject(), recorded);
-            ((ObjectNode) reads.get(reads.size() - 1))
-                    .put("card", recorded.reading().card().value());
-        });
+        page.forEach(recorded -> add(reads.addObject(), recorded, withCards));
         Answer answer = ReadApi.json(body);
         return page.size() < limit
                 ? answer
                 : answer.with(
                         "link",
-                        "</v1/reads/unclaimed?after=%d&limit=%d>; rel=\"next\""
-                                .formatted(page.get(limit - 1).place().length(), Math.min(limit, Requests.MOST)));
+                        "<%s?after=%d&limit=%d>; rel=\"next\""
+                                .formatted(path, page.get(limit - 1).place().length(), Math.min(limit, Requests.MOST)));
     }
 
-    private static void add(ObjectNode node, Recorded recorded) {
+    private static void add(ObjectNode node, Recorded recorded, boolean withCard) {
         Reads.Reading reading = recorded.reading();
         node.put("at", reading.at())
                 .put("organization", reading.organization().value())
@@ -62,5 +52,8 @@ record ReadsPage(long after, int limit) {
         reading.reason().ifPresent(reason -> node.put("reason", reason));
         node.put("number", recorded.place().length())
                 .put("hash", recorded.place().head());
+        if (withCard) {
+            node.put("card", reading.card().value());
+        }
     }
 }

@@ -3,21 +3,18 @@ package health.countersign.member.http;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.LeafField;
-import health.countersign.domain.OrganizationId;
 import health.countersign.member.review.resource.FhirReference;
-import health.countersign.platform.auth.Caller;
-import health.countersign.platform.http.Bearer;
+import health.countersign.platform.http.Prefer;
 import health.countersign.platform.http.Problems;
 import io.vertx.ext.web.RoutingContext;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** What requests at these endpoints say. */
 public final class Requests {
-    private static final Pattern WAIT = Pattern.compile("(?:^|[,;\\s])wait=(\\d{1,3})(?:$|[,;\\s])");
     private static final int LONGEST_WAIT_SECONDS = 25;
     private static final int PAGE = 100;
     private static final int LONGEST_REASON = 200;
@@ -26,126 +23,100 @@ public final class Requests {
     private Requests() {}
 
     static CardId card(RoutingContext context) {
+        return named(context, "card", CardId::new);
+    }
+
+    public static ChangeId change(RoutingContext context) {
+        return named(context, "change", ChangeId::new);
+    }
+
+    /** What a part of the path names; what is named wrongly is not there. */
+    static <T> T named(RoutingContext context, String name, Function<String, T> reader) {
         try {
-            return new CardId(context.pathParam("card"));
+            return reader.apply(context.pathParam(name));
         } catch (IllegalArgumentException e) {
-            throw Problems.notFound().exception();
+            throw Problems.notFound();
         }
     }
 
-    static ChangeId change(RoutingContext context) {
+    /**
+     * A parameter of the query, if it is there.
+     *
+     * @param form what it must be, for the caller
+     */
+    public static <T> Optional<T> parameter(
+            RoutingContext context, String name, String form, Function<String, T> reader) {
         try {
-            return new ChangeId(context.pathParam("change"));
+            return Optional.ofNullable(context.request().getParam(name)).map(reader);
         } catch (IllegalArgumentException e) {
-            throw Problems.notFound().exception();
+            throw Problems.malformed("'%s' must be %s.".formatted(name, form));
         }
     }
 
-    /** Whoever is named wrongly is no member. */
-    static OrganizationId organization(RoutingContext context) {
-        try {
-            return new OrganizationId(context.pathParam("organization"));
-        } catch (IllegalArgumentException e) {
-            throw Problems.notFound().exception();
-        }
+    private static <T> Function<T, T> require(Predicate<T> right) {
+        return value -> Optional.of(value).filter(right).orElseThrow(IllegalArgumentException::new);
     }
 
-    /** A caller of this organization itself; others are not told what is here. */
-    static Caller own(RoutingContext context, String scope, OrganizationId self) {
-        Caller caller = Bearer.caller(context, scope);
-        if (!caller.organization().equals(self)) {
-            throw Problems.forbidden("Only callers of " + self + " may use this service.")
-                    .exception();
-        }
-        return caller;
+    private static Optional<String> matching(RoutingContext context, String name, String form, String pattern) {
+        return parameter(context, name, form, require(text -> text.matches(pattern)));
     }
 
     /** How long the caller would wait for a final answer ({@code Prefer: wait=…}, RFC 7240), in milliseconds. */
     public static long waitMillis(RoutingContext context) {
-        String prefer = context.request().getHeader("prefer");
-        Matcher matcher = WAIT.matcher(prefer == null ? "" : prefer);
-        return matcher.find() ? 1_000L * Math.min(LONGEST_WAIT_SECONDS, Integer.parseInt(matcher.group(1))) : 0;
+        return Prefer.waiting(context, LONGEST_WAIT_SECONDS).toMillis();
     }
 
     /** The number of the last reading that the caller has seen. */
     static long afterNumber(RoutingContext context) {
-        String after = context.request().getParam("after");
-        if (after != null && !after.matches("\\d{1,18}")) {
-            throw Problems.malformed("'after' must be the number of a read.").exception();
-        }
-        return after == null ? 0 : Long.parseLong(after);
+        return matching(context, "after", "the number of a read", "\\d{1,18}")
+                .map(Long::valueOf)
+                .orElse(0L);
     }
 
     /** How many reads there are before those that the caller has seen. */
     static Optional<Long> earlier(RoutingContext context) {
-        Optional<String> earlier = Optional.ofNullable(context.request().getParam("earlier"));
-        if (earlier.filter(count -> !count.matches("\\d{1,18}")).isPresent()) {
-            throw Problems.malformed("'earlier' must be a number of reads.").exception();
-        }
-        return earlier.map(Long::valueOf);
+        return matching(context, "earlier", "a number of reads", "\\d{1,18}").map(Long::valueOf);
     }
 
     static Optional<CardId> after(RoutingContext context) {
-        try {
-            return Optional.ofNullable(context.request().getParam("after")).map(CardId::new);
-        } catch (IllegalArgumentException e) {
-            throw Problems.malformed("'after' must be the id of a card.").exception();
-        }
+        return parameter(context, "after", "the id of a card", CardId::new);
     }
 
     static Optional<ChangeId> afterChange(RoutingContext context) {
-        try {
-            return Optional.ofNullable(context.request().getParam("after")).map(ChangeId::new);
-        } catch (IllegalArgumentException e) {
-            throw Problems.malformed("'after' must be the id of a change.").exception();
-        }
+        return parameter(context, "after", "the id of a change", ChangeId::new);
     }
 
     static Optional<String> afterTransaction(RoutingContext context) {
-        Optional<String> after = Optional.ofNullable(context.request().getParam("after"));
-        if (after.filter(id -> !id.matches("[0-9a-f]{64}")).isPresent()) {
-            throw Problems.malformed("'after' must be the id of a transaction.").exception();
-        }
-        return after;
+        return matching(context, "after", "the id of a transaction", "[0-9a-f]{64}");
     }
 
     static int limit(RoutingContext context) {
-        String limit = context.request().getParam("limit");
-        if (limit == null) {
-            return PAGE;
-        }
-        if (!limit.matches("[1-9]\\d{0,2}")) {
-            throw Problems.malformed("'limit' must be between 1 and 999.").exception();
-        }
-        return Integer.parseInt(limit);
+        return matching(context, "limit", "between 1 and 999", "[1-9]\\d{0,2}")
+                .map(Integer::valueOf)
+                .orElse(PAGE);
     }
 
     /** The visit for which a claim needs a citation; released callers do not say it. */
     static Optional<FhirReference> visit(RoutingContext context) {
-        Optional<FhirReference> visit =
-                Optional.ofNullable(context.request().getParam("encounter")).map(FhirReference::of);
-        if (visit.filter(named -> !named.isLocal()
-                        || named.type()
-                                .filter(type -> !type.equals("Encounter"))
-                                .isPresent())
-                .isPresent()) {
-            throw Problems.malformed("'encounter' must be a reference within the card, such as Encounter/123.")
-                    .exception();
-        }
-        return visit;
+        Predicate<FhirReference> visit =
+                named -> named.isLocal() && named.type().orElse("Encounter").equals("Encounter");
+        return parameter(
+                context,
+                "encounter",
+                "a reference within the card, such as Encounter/123",
+                require(visit).compose(FhirReference::of));
     }
 
     /** Why the caller asks, in its own words; empty if it does not say. */
     static Optional<String> reason(RoutingContext context) {
-        Optional<String> reason = Optional.ofNullable(context.request().getParam("reason"))
-                .map(String::strip)
+        Predicate<String> line =
+                text -> text.length() <= LONGEST_REASON && text.chars().noneMatch(Character::isISOControl);
+        return parameter(
+                        context,
+                        "reason",
+                        "one line of at most " + LONGEST_REASON + " characters",
+                        require(line).compose(String::strip))
                 .filter(text -> !text.isEmpty());
-        if (reason.filter(text -> text.length() > LONGEST_REASON || text.chars().anyMatch(Character::isISOControl))
-                .isPresent()) {
-            throw Problems.malformed("'reason' must be one line of at most " + LONGEST_REASON + " characters.")
-                    .exception();
-        }
-        return reason;
     }
 
     /** The leaves that a citation should open; without a wish what names the entry and says what and when. */
@@ -161,8 +132,7 @@ public final class Requests {
             }
             return fields;
         } catch (IllegalArgumentException e) {
-            throw Problems.malformed("'fields' must be any of content, type, id, code, period, encounter, patient.")
-                    .exception();
+            throw Problems.malformed("'fields' must be any of content, type, id, code, period, encounter, patient.");
         }
     }
 }

@@ -2,7 +2,6 @@ package health.countersign.member.http;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.MalformedException;
-import health.countersign.member.cite.ClaimCitations;
 import health.countersign.member.http.MemberApi.SubmissionPipeline;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.StoreExecutor;
@@ -12,11 +11,10 @@ import health.countersign.member.store.proposal.Repeats;
 import health.countersign.member.submit.HandoverReader;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.SubmissionReader;
-import health.countersign.member.submit.Submitter;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
+import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.JsonBody;
-import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -30,27 +28,12 @@ import java.util.function.Function;
  * The endpoints for changes: {@code POST /v1/cards} opens a card, {@code POST /v1/cards/{card}/changes} changes one,
  * {@code POST /v1/cards/{card}/parties} hands one over.
  */
-final class SubmitApi {
-    private final MemberIdentity self;
-    private final StoreExecutor work;
-    private final ClaimCitations citations;
-    private final Submitter submitter;
-    private final Idempotency idempotency;
-    private final ReadRecorder recorder;
-
-    SubmitApi(
-            MemberIdentity self,
-            StoreExecutor work,
-            SubmissionPipeline way,
-            Idempotency idempotency,
-            ReadRecorder recorder) {
-        this.self = self;
-        this.work = work;
-        this.citations = way.citations();
-        this.submitter = way.submitter();
-        this.idempotency = idempotency;
-        this.recorder = recorder;
-    }
+record SubmitApi(
+        MemberIdentity self,
+        StoreExecutor work,
+        SubmissionPipeline way,
+        Idempotency idempotency,
+        ReadRecorder recorder) {
 
     void mount(Router router) {
         router.post("/v1/cards").handler(this::open);
@@ -74,7 +57,7 @@ final class SubmitApi {
     }
 
     private void submit(RoutingContext context, Function<byte[], ChangeRequest> reader) {
-        Caller caller = Requests.own(context, Scopes.WRITE, self.id());
+        Caller caller = Bearer.own(context, Scopes.WRITE, self.id());
         JsonBody.requireJson(context);
         idempotency
                 .once(context, caller, keeper -> submit(context, caller, reader, keeper))
@@ -82,6 +65,7 @@ final class SubmitApi {
                 .onFailure(context::fail);
     }
 
+    /** Whoever learns from a refusal what others wrote leaves a trace. */
     private Future<Answer> submit(
             RoutingContext context, Caller caller, Function<byte[], ChangeRequest> reader, Idempotency.Keeper keeper) {
         byte[] body = JsonBody.bytes(context);
@@ -89,20 +73,15 @@ final class SubmitApi {
                 (session, parcel) -> keeper.keep(session, parcel.change(), accepted(parcel));
         Optional<String> purpose = Purpose.of(context.request());
         return work.compute(() -> reader.apply(body))
-                .compose(request -> citations
+                .compose(request -> way.citations()
                         .complete(request.submission(), purpose)
-                        .compose(whole -> submitter.submit(whole, also.andThen(request::keep)))
-                        .recover(failure -> told(caller, request.submission().card(), purpose, failure)))
+                        .compose(whole -> way.submitter().submit(whole, also.andThen(request::keep)))
+                        .recover(failure -> ReadRecorder.ifTold(
+                                failure,
+                                409,
+                                () -> recorder.record(
+                                        caller, request.submission().card(), "refused change", purpose))))
                 .map(SubmitApi::accepted);
-    }
-
-    /** Whoever learns from a refusal what others wrote leaves a trace. */
-    private Future<OutboxRecord> told(Caller caller, CardId card, Optional<String> purpose, Throwable failure) {
-        boolean told =
-                failure instanceof ProblemException known && known.problem().status() == 409;
-        Future<Void> recorded =
-                told ? recorder.record(caller, card, "refused change", purpose) : Future.succeededFuture();
-        return recorded.compose(v -> Future.failedFuture(failure));
     }
 
     /** A submission, and whether it is proposed again for as long as nobody decides it. */

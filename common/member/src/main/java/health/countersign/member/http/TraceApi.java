@@ -2,9 +2,9 @@ package health.countersign.member.http;
 
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.StoreExecutor;
-import health.countersign.member.view.ProposalReport;
 import health.countersign.member.view.Trace;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.Purpose;
 import io.vertx.ext.web.Router;
@@ -12,21 +12,9 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /** {@code GET /v1/trace/{anything}}: what became of a message. It tells of patients, so it is recorded as a read. */
-final class TraceApi {
+record TraceApi(MemberIdentity self, StoreExecutor work, Trace trace, ReadRecorder recorder) {
     private static final String PATH = "/v1/trace/:anything";
     private static final int LONGEST = 500;
-
-    private final MemberIdentity self;
-    private final StoreExecutor work;
-    private final Trace trace;
-    private final ReadRecorder recorder;
-
-    TraceApi(MemberIdentity self, StoreExecutor work, ProposalReport reports, ReadRecorder recorder) {
-        this.self = self;
-        this.work = work;
-        this.trace = new Trace(self, reports);
-        this.recorder = recorder;
-    }
 
     /** Dashboards ask from other origins, and a browser asks first whether it may, without a token. */
     static void mountOpen(Router router) {
@@ -38,12 +26,11 @@ final class TraceApi {
     }
 
     private void find(RoutingContext context) {
-        Caller caller = Requests.own(context, Scopes.READ, self.id());
+        Caller caller = Bearer.own(context, Scopes.READ, self.id());
         Optional<String> purpose = Purpose.of(context.request());
         String text = context.pathParam("anything").strip();
         if (text.isEmpty() || text.length() > LONGEST || text.chars().anyMatch(Character::isISOControl)) {
-            throw Problems.malformed("Name a number or an id, in one line of at most " + LONGEST + " characters.")
-                    .exception();
+            throw Problems.malformed("Name a number or an id, in one line of at most " + LONGEST + " characters.");
         }
         work.read(session -> trace.of(session, text))
                 .compose(traced -> recorder.record(caller, traced.cards(), what(text, traced), purpose)

@@ -51,16 +51,14 @@ record VisitApi(MemberIdentity self, StoreExecutor work, ClaimCitations others, 
     /** Throws if the requester may not ask here. */
     private boolean readsItself(Session session, CardId card, OrganizationId requester) {
         if (!self.shares(session, card, requester)) {
-            throw Problems.notFound().exception();
+            throw Problems.notFound();
         }
         if (!self.document().reads(requester, Section.MEDICAL)
                 && !self.document().writes(requester, Section.BILLING)) {
-            throw Problems.forbidden("Only organizations that write claims or read care may look for visits.")
-                    .exception();
+            throw Problems.forbidden("Only organizations that write claims or read care may look for visits.");
         }
         if (!self.reads(Section.MEDICAL) && !requester.equals(self.id())) {
-            throw Problems.forbidden("This organization does not read visits. Ask one that does.")
-                    .exception();
+            throw Problems.forbidden("This organization does not read visits. Ask one that does.");
         }
         return self.reads(Section.MEDICAL);
     }

@@ -9,9 +9,11 @@ import health.countersign.member.store.ledger.Changes;
 import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.store.proposal.StoredProposal;
 import health.countersign.member.submit.Submitter;
+import health.countersign.member.submit.Withdrawal;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.Bearer;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Purpose;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -46,7 +48,7 @@ record WithdrawalApi(
     }
 
     private void withdraw(RoutingContext context) {
-        Caller caller = Requests.own(context, Scopes.WRITE, self.id());
+        Caller caller = Bearer.own(context, Scopes.WRITE, self.id());
         ChangeId named = Requests.change(context);
         Optional<String> purpose = Purpose.of(context.request());
         long wished = Requests.waitMillis(context);
@@ -71,12 +73,11 @@ record WithdrawalApi(
     }
 
     private Future<End> end(ChangeId change, long until) {
-        long left = arrivals.patience(until - clock.millis());
-        Future<Void> arrival = left > 0 ? arrivals.next(change, left) : Future.succeededFuture();
-        return work.read(session -> end(session, change))
-                .compose(end -> end == End.UNKNOWN && left > 0
-                        ? arrival.compose(v -> end(change, until))
-                        : Future.succeededFuture(end));
+        return arrivals.until(
+                change,
+                () -> until - clock.millis(),
+                () -> work.read(session -> end(session, change)),
+                seen -> seen.result() == End.UNKNOWN);
     }
 
     private static End end(Session session, ChangeId change) {
@@ -102,22 +103,20 @@ record WithdrawalApi(
                                 .put("withdrawn", true)
                                 .put("proposal", "/v1/proposals/" + change.hex())
                                 .toBuffer()));
-            case APPROVED -> Future.failedFuture(Submitter.alreadyApproved().exception());
+            case APPROVED -> Future.failedFuture(Withdrawal.alreadyApproved());
             case REJECTED ->
-                Future.failedFuture(Problem.of(
-                                409,
-                                "already-rejected",
-                                "Proposal already rejected",
-                                "The proposal was rejected before it was withdrawn. Its report says why.")
-                        .exception());
+                Future.failedFuture(new ProblemException(
+                        409,
+                        "already-rejected",
+                        "Proposal already rejected",
+                        "The proposal was rejected before it was withdrawn. Its report says why."));
             case UNKNOWN ->
-                Future.failedFuture(Problem.of(
+                Future.failedFuture(new ProblemException(
                                 504,
                                 "timeout",
                                 "Withdrawal pending",
                                 "It is not known yet whether the withdrawal came in time. Repeat the request.")
-                        .retry()
-                        .exception());
+                        .retry());
         };
     }
 }

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Lets waiting requests know that something came. Lives on one event loop. */
@@ -19,10 +21,6 @@ public final class ChangeWaiters {
     private final Map<Object, List<Promise<Void>>> waiting = new HashMap<>();
     private Consumer<ChangeId> decided = change -> {};
     private boolean ended;
-
-    public ChangeWaiters(Vertx vertx) {
-        this(vertx, () -> Future.succeededFuture(List.of()));
-    }
 
     /** @param away a sentence for each part that is away now */
     public ChangeWaiters(Vertx vertx, Supplier<Future<List<String>>> away) {
@@ -47,6 +45,16 @@ public final class ChangeWaiters {
                 return all.isEmpty() ? null : all;
             });
         });
+    }
+
+    /** Looks, and while the result is still open, again whenever something comes for the card or change in time. */
+    public <T> Future<T> until(
+            Object subject, LongSupplier millisLeft, Supplier<Future<T>> look, Predicate<Future<T>> open) {
+        long left = patience(millisLeft.getAsLong());
+        Future<Void> arrival = left > 0 ? next(subject, left) : Future.succeededFuture();
+        Future<T> seen = look.get();
+        return seen.transform(done ->
+                left > 0 && open.test(seen) ? arrival.compose(v -> until(subject, millisLeft, look, open)) : seen);
     }
 
     /** From now on requests do not wait: whoever does is answered with what there is. */

@@ -1,9 +1,14 @@
 package health.countersign.member.identity;
 
+import health.countersign.domain.Answer;
+import health.countersign.domain.Basis;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.Finding;
 import health.countersign.domain.Form;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
@@ -23,6 +28,7 @@ import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.ledger.Amendments;
 import health.countersign.member.store.ledger.Cards;
 import health.countersign.member.store.ledger.PartialCards;
+import java.util.List;
 import java.util.Optional;
 
 /** Which organization this is, what it signs with, and by which version of the consortium it judges. */
@@ -107,6 +113,17 @@ public final class MemberIdentity {
         Signature signature = own.approval().sign(statement);
         signatures.know(own.approval().publicKey(), statement, signature);
         return signature;
+    }
+
+    public Answer approve(
+            OrganizationKeys own, ConsortiumVersion version, ChangeId change, Basis basis, List<Finding> remarks) {
+        byte[] bytes = Answer.Approval.signedBytes(version, change, id, basis, remarks);
+        return new Answer.Approval(change, id, basis, remarks, sign(own, bytes));
+    }
+
+    public Answer refuse(OrganizationKeys own, ConsortiumVersion version, ChangeId change, List<Finding> reasons) {
+        byte[] bytes = Answer.Refusal.signedBytes(version, change, id, reasons);
+        return new Answer.Refusal(change, id, reasons, sign(own, bytes));
     }
 
     /** Remembers its verdicts. */

@@ -4,7 +4,6 @@ import health.countersign.member.store.Database;
 import health.countersign.member.store.engine.Session;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.util.concurrent.Callable;
@@ -43,6 +42,11 @@ public final class StoreExecutor {
                 : Future.fromCompletionStage(shown, context).compose(v -> readCommitted(work));
     }
 
+    /** The same for work that has no result. */
+    public Future<Void> check(Consumer<Session> work) {
+        return read(withoutResult(work));
+    }
+
     /** The same, but without some of what was written in the last moments; it costs less while much is written. */
     public <T> Future<T> readCommitted(Function<Session, T> work) {
         return compute(() -> database.readCommitted(work));
@@ -74,9 +78,7 @@ public final class StoreExecutor {
 
     /** Succeeds after this time. */
     public Future<Void> after(long millis) {
-        Promise<Void> promise = Promise.promise();
-        context.owner().setTimer(millis, fired -> promise.complete());
-        return promise.future();
+        return Future.future(promise -> context.owner().setTimer(millis, fired -> promise.complete()));
     }
 
     /** Runs on the organization's event loop. */

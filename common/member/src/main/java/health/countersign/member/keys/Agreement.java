@@ -162,7 +162,8 @@ public record Agreement(
                         .toList(),
                 sections,
                 sealPolicy,
-                ledger);
+                ledger,
+                Map.of());
         requireFewSealers(bare);
         Map<OrganizationId, List<OrganizationId>> lists =
                 partners.orElseGet(() -> organizations.size() > FEW ? Partners.usual(bare) : Map.of());
@@ -192,11 +193,6 @@ public record Agreement(
                                     .formatted((long) members * MOST_BYTES / bytes, members));
         }
         return document;
-    }
-
-    /** The same with these partners; none means that every member is a party of every card. */
-    public Agreement withPartners(Map<OrganizationId, List<OrganizationId>> lists) {
-        return new Agreement(id, founders, sections, sealPolicy, lanes, ledger, Optional.of(lists));
     }
 
     /** The same with another number of lanes; where one process does everything, one is enough and costs least. */

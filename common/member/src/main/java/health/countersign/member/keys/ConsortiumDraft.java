@@ -46,8 +46,7 @@ public final class ConsortiumDraft {
             return Fields.read(
                     tree,
                     fields -> new First(
-                            fields.value("document", Signature::new),
-                            fields.list("lanes", text -> new Signature((String) text))));
+                            fields.value("document", Signature::new), fields.values("lanes", Signature::new)));
         }
     }
 
@@ -195,9 +194,8 @@ public final class ConsortiumDraft {
      */
     public static ConsortiumDraft read(Object tree, SignatureVerifier verifier) {
         Fields fields = Fields.of(tree);
-        ConsortiumDraft draft = of(
-                fields.object("document", ConsortiumDocument::of),
-                fields.has(CHAIN) ? Optional.of(fields.object(CHAIN, LedgerChain::of)) : Optional.empty());
+        ConsortiumDraft draft =
+                of(fields.object("document", ConsortiumDocument::of), fields.ifThere(CHAIN, LedgerChain::of));
         draft.first.putAll(fields.object("signatures", all -> draft.byFounder(all, First::of)));
         draft.second.putAll(fields.object(
                 "annexSignatures", all -> draft.byFounder(all, text -> new Signature((String) text))));

@@ -25,18 +25,11 @@ import java.util.TreeMap;
 /**
  * Founds a consortium in one place: makes every founder's keys, the document, the lanes' first transactions and the
  * annex that names them. Founders who keep their keys sign the same {@link ConsortiumDraft}, each at home.
+ *
+ * @param directory where {
  */
-public final class ConsortiumFounding {
+public record ConsortiumFounding(Path directory, Ed25519 ed25519) {
     private static final JsonLimits GENESIS = JsonLimits.ofBytes(16_000_000);
-
-    private final Path directory;
-    private final Ed25519 ed25519;
-
-    /** @param directory where {@code consortium.json}, {@code organizations/<id>/keys} and {@code offline/<id>} go */
-    public ConsortiumFounding(Path directory, Ed25519 ed25519) {
-        this.directory = directory;
-        this.ed25519 = ed25519;
-    }
 
     /**
      * A founded consortium.

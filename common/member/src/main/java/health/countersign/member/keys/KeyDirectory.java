@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * nobody else may enter. Keys that replace them are added to one more file. Only wrapping keys are ever
  * destroyed.
  */
-public final class KeyDirectory {
+public record KeyDirectory(Path directory, Ed25519 ed25519) {
     /** What a key is for; each use has a key and a file of its own. */
     public enum Use {
         APPROVAL,
@@ -58,14 +58,6 @@ public final class KeyDirectory {
 
     /** All that the first wrapping key's file says afterwards. The file stays: installations mount it by name. */
     private static final Map<String, Object> DESTROYED = Map.of("v", 1L, "use", "wrapping", "destroyed", true);
-
-    private final Path directory;
-    private final Ed25519 ed25519;
-
-    public KeyDirectory(Path directory, Ed25519 ed25519) {
-        this.directory = directory;
-        this.ed25519 = ed25519;
-    }
 
     /**
      * Makes all four keys; the recovery key goes to another directory, from where it should be taken offline.

@@ -7,9 +7,9 @@ import health.countersign.domain.Event.KeysAsked;
 import health.countersign.domain.Event.KeysGiven;
 import health.countersign.domain.KeyRequest;
 import health.countersign.member.answer.Reviewer;
-import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.identity.Tools;
+import health.countersign.platform.InTurn;
 import health.countersign.platform.log.EventConsumer;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.LanePoll;
@@ -17,7 +17,6 @@ import health.countersign.platform.log.PoisonException;
 import health.countersign.platform.log.Recorded;
 import health.countersign.platform.log.Topic;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +36,6 @@ public final class KeyHandler {
 
     private static final long TURN_MILLIS = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(KeyHandler.class);
-
-    /** What an organization works with. */
-    public record Tools(Vertx vertx, StoreExecutor work, EventLog log, ChangeWaiters arrivals) {}
 
     private final MemberIdentity self;
     private final Tools tools;
@@ -132,14 +128,11 @@ public final class KeyHandler {
     }
 
     private Future<Void> handle(LanePoll poll) {
-        Future<Void> done = Future.succeededFuture();
-        for (Recorded record : poll.records()) {
-            if (!record.events().stream().allMatch(Topic.KEYS::takes)) {
-                return Future.failedFuture(new PoisonException(record.position(), "event-misplaced"));
-            }
-            done = done.compose(v -> handle(poll.lane(), record));
-        }
-        return done;
+        return InTurn.each(
+                poll.records(),
+                record -> record.events().stream().allMatch(Topic.KEYS::takes)
+                        ? handle(poll.lane(), record)
+                        : Future.failedFuture(new PoisonException(record.position(), "event-misplaced")));
     }
 
     private Future<Void> handle(int lane, Recorded record) {

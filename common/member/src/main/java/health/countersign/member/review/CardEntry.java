@@ -16,11 +16,6 @@ public record CardEntry(String type, String id, JsonNode resource, Section secti
         return new CardEntry(text(resource, "resourceType"), text(resource, "id"), resource, section, Optional.empty());
     }
 
-    /** The same entry as the given change made it. */
-    public CardEntry at(ChangeId change) {
-        return new CardEntry(type, id, resource, section, Optional.of(change));
-    }
-
     /** Its name among what a change touches, and as a reference within its card: {@code Observation/123}. */
     public String name() {
         return type + "/" + id;

@@ -16,20 +16,15 @@ public final class RuleBook {
         this.rules = List.copyOf(rules);
     }
 
-    /** A book of these rules, with the severities that the settings say instead of the rules' own. */
-    public static RuleBook of(List<RatedRule> rules, RuleSettings settings) {
-        settings.requireKnown(rules.stream().map(rated -> rated.rule().code()).toList());
-        return new RuleBook(rules.stream().map(settings::rated).toList());
-    }
-
-    /** The same for groups of rules, in their order. */
+    /** A book of groups of rules, in their order, with the severities that the settings say instead of their own. */
     @SafeVarargs
     public static RuleBook of(RuleSettings settings, List<RatedRule>... groups) {
         List<RatedRule> rules = new ArrayList<>();
         for (List<RatedRule> group : groups) {
             rules.addAll(group);
         }
-        return of(rules, settings);
+        settings.requireKnown(rules.stream().map(rated -> rated.rule().code()).toList());
+        return new RuleBook(rules.stream().map(settings::rated).toList());
     }
 
     /** Asks every rule, so that an author can put everything right at once; a change without shape only the first. */
@@ -59,12 +54,13 @@ public final class RuleBook {
         return catalogue;
     }
 
-    /** What a finding does, by code, in the order of the book. */
-    public Map<String, Severity> severities() {
-        Map<String, Severity> severities = new LinkedHashMap<>();
-        SHAPE.forEach(rule -> severities.put(rule.code(), Severity.REFUSE));
-        rules.forEach(rated -> severities.put(rated.rule().code(), rated.severity()));
-        return severities;
+    /** What a finding of a rule of the catalogue does. */
+    public Severity severity(String code) {
+        return rules.stream()
+                .filter(rated -> rated.rule().code().equals(code))
+                .map(RatedRule::severity)
+                .findFirst()
+                .orElse(Severity.REFUSE);
     }
 
     /** A rule and what a finding of it does. */

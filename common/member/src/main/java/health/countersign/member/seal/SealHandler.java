@@ -22,6 +22,7 @@ import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.ledger.Lanes;
 import health.countersign.member.store.proposal.EarlyDrafts;
 import health.countersign.member.store.proposal.Signed;
+import health.countersign.platform.InTurn;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.LanePoll;
 import health.countersign.platform.log.Topic;
@@ -61,7 +62,7 @@ public final class SealHandler {
             } else if (event instanceof BatchDrafted drafted && drafted.batch().lane() == poll.lane()) {
                 done = done.compose(v -> lanes.judge(poll.lane(), (session, state) -> answer(session, drafted, state)))
                         .compose(answer -> answer.map(this::send)
-                                .orElseGet(() -> work.write(session -> keep(session, drafted))
+                                .orElseGet(() -> work.change(session -> keep(session, drafted))
                                         .compose(
                                                 kept -> advanced(drafted.batch().lane()))));
             }
@@ -97,15 +98,12 @@ public final class SealHandler {
                     long next = new Lanes(session).state(lane).seq() + 1;
                     return new EarlyDrafts(session).at(lane, next);
                 })
-                .compose(drafts -> {
-                    Future<Void> done = Future.succeededFuture();
-                    for (BatchDrafted drafted : drafts) {
-                        done = done.compose(v ->
-                                        lanes.judgeLatest(lane, (session, state) -> answer(session, drafted, state)))
-                                .compose(answer -> answer.map(this::send).orElseGet(Future::succeededFuture));
-                    }
-                    return done.compose(v -> drafts.isEmpty() ? Future.succeededFuture() : forget(lane, drafts));
-                });
+                .compose(drafts -> InTurn.each(
+                                drafts,
+                                drafted -> lanes.judgeLatest(lane, (session, state) -> answer(session, drafted, state))
+                                        .compose(
+                                                answer -> answer.map(this::send).orElseGet(Future::succeededFuture)))
+                        .compose(v -> drafts.isEmpty() ? Future.succeededFuture() : forget(lane, drafts)));
     }
 
     private Future<Void> forget(int lane, List<BatchDrafted> judged) {
@@ -113,12 +111,11 @@ public final class SealHandler {
         return work.change(session -> new EarlyDrafts(session).removeUpTo(lane, seq));
     }
 
-    private Void keep(Session session, BatchDrafted drafted) {
+    private void keep(Session session, BatchDrafted drafted) {
         if (drafted.batch().seq()
                 > new Lanes(session).state(drafted.batch().lane()).seq()) {
             new EarlyDrafts(session).add(drafted);
         }
-        return null;
     }
 
     /** The seal or the objection; nothing if the draft is not next, or this organization cannot seal it. */

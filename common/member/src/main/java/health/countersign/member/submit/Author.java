@@ -35,12 +35,11 @@ import health.countersign.member.store.proposal.ProposalState;
 import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.store.proposal.Touches;
 import health.countersign.member.submit.SectionAccess.Access;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.RecordTooLargeException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -51,42 +50,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Turns a submission into a signed proposal, on the store's writer, so that each sees what was signed before. */
-public final class Author {
+/**
+ * Turns a submission into a signed proposal, on the store's writer, so that each sees what was signed before.
+ *
+ * @param log the event log's time: an organization whose clock is behind must not propose what has expired
+ */
+public record Author(MemberIdentity self, ParsedEntries resources, InstantSource clock, InstantSource log) {
     private static final byte[] NOTHING = {};
-    private static final SecureRandom RANDOM = new SecureRandom();
-
-    private final MemberIdentity self;
-    private final ParsedEntries resources;
-    private final InstantSource clock;
-    private final InstantSource log;
-
-    public Author(MemberIdentity self, ParsedEntries resources, InstantSource clock) {
-        this(self, resources, clock, () -> Instant.EPOCH);
-    }
-
-    /** @param log the event log's time: an organization whose clock is behind must not propose what has expired */
-    public Author(MemberIdentity self, ParsedEntries resources, InstantSource clock, InstantSource log) {
-        this.self = self;
-        this.resources = resources;
-        this.clock = clock;
-        this.log = log;
-    }
 
     /**
-     * Signs a proposal and keeps it with everything that it makes, to be sent.
-     *
-     * @throws NotYetException if something that it needs may still come
-     * @throws health.countersign.platform.http.ProblemException if it cannot be
-     */
-    public OutboxRecord sign(Session session, Submission submission) {
-        return sign(session, List.of(submission), true).get(0);
-    }
-
-    /**
-     * The same for changes of one card that stand together or not at all, in their order.
+     * Signs and keeps changes of one card that stand together or not at all, in their order, to be sent.
      *
      * @param complete false for whatever the entries refer to that is not there, and perhaps will never be
+     * @throws NotYetException if something that they need may still come
+     * @throws ProblemException if they cannot be
      */
     public List<OutboxRecord> sign(Session session, List<Submission> together, boolean complete) {
         try {
@@ -103,13 +80,12 @@ public final class Author {
             }
             return parcels;
         } catch (IllegalArgumentException e) {
-            throw Problem.of(
-                            422,
-                            "change-malformed",
-                            "Invalid change",
-                            "A change must have 1 to 250 entries, touch at most 256 entries and facts, each once,"
-                                    + " and have a reason of at most 2,000 characters.")
-                    .exception();
+            throw new ProblemException(
+                    422,
+                    "change-malformed",
+                    "Invalid change",
+                    "A change must have 1 to 250 entries, touch at most 256 entries and facts, each once,"
+                            + " and have a reason of at most 2,000 characters.");
         }
     }
 
@@ -182,13 +158,11 @@ public final class Author {
     /** With what this organization signs in an epoch; a problem for the caller if it cannot. */
     public static OrganizationKeys keys(MemberIdentity self, Epoch epoch) {
         if (epoch.document().organization(self.id()).isEmpty()) {
-            throw Problems.forbidden(self.id() + " is not a member of the consortium.")
-                    .exception();
+            throw Problems.forbidden(self.id() + " is not a member of the consortium.");
         }
         return self.keys(epoch)
                 .orElseThrow(() -> Problems.unavailable(
-                                "This service does not have the keys that the consortium names for " + self.id() + ".")
-                        .exception());
+                        "This service does not have the keys that the consortium names for " + self.id() + "."));
     }
 
     /** By the later one of two clocks, but never so far ahead of this organization's that others refuse it. */
@@ -257,8 +231,6 @@ public final class Author {
 
     /** A new one, for a header. */
     public static Nonce nonce() {
-        byte[] bytes = new byte[16];
-        RANDOM.nextBytes(bytes);
-        return Nonce.of(bytes);
+        return Nonce.of(Bytes.random(16).array());
     }
 }

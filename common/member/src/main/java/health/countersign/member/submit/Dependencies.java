@@ -27,6 +27,7 @@ import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.store.proposal.StoredProposal;
 import health.countersign.member.store.proposal.Touches;
 import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -129,7 +130,7 @@ record Dependencies(MemberIdentity self, Session session, StoredCard card, Submi
      */
     private boolean mustBeThere(FhirReference reference) {
         if (reference.type().isEmpty()) {
-            return Set.of(Section.values()).stream().allMatch(self::reads);
+            return card.readsAll();
         }
         String type = reference.type().get();
         if (!SectionTable.r4().supports(type) || reference.mayLeadToAnotherCard()) {
@@ -145,12 +146,11 @@ record Dependencies(MemberIdentity self, Session session, StoredCard card, Submi
         Set<String> touched = new HashSet<>(facts);
         submission.entries().forEach(entry -> touched.add(entry.name()));
         if (!touched.containsAll(submission.bases().keySet())) {
-            throw Problem.of(
-                            422,
-                            "base-untouched",
-                            "'bases' names an untouched entry",
-                            "'bases' must name only entries and facts that the change touches.")
-                    .exception();
+            throw new ProblemException(
+                    422,
+                    "base-untouched",
+                    "'bases' names an untouched entry",
+                    "'bases' must name only entries and facts that the change touches.");
         }
     }
 

@@ -11,21 +11,12 @@ import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.store.Erasures;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.ledger.Cards;
-import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import java.util.List;
 
 /** Whether this organization may propose a change, and others could approve it. */
-public final class Entitlement {
-    private final MemberIdentity self;
-    private final Epoch epoch;
-
-    Entitlement(MemberIdentity self, Epoch epoch) {
-        this.self = self;
-        this.epoch = epoch;
-    }
-
+public record Entitlement(MemberIdentity self, Epoch epoch) {
     /**
      * The parties that approve a submission.
      *
@@ -53,40 +44,36 @@ public final class Entitlement {
     /** Refuses what the consortium has not switched on. */
     public static void require(Epoch epoch, Form form) {
         if (!epoch.allows(form)) {
-            throw Problem.of(
-                            422,
-                            "amendment-missing",
-                            "Not switched on",
-                            "This is possible once the consortium has made its first amendment.")
-                    .exception();
+            throw new ProblemException(
+                    422,
+                    "amendment-missing",
+                    "Not switched on",
+                    "This is possible once the consortium has made its first amendment.");
         }
     }
 
     /** Refuses an organization that is no party, or has no role that writes the section. */
     public static void requireWriter(MemberIdentity self, Epoch epoch, Section section, Parties parties) {
         if (!epoch.document().writes(self.id(), section) || !epoch.names(parties, self.id())) {
-            throw Problems.forbidden(self.id() + " may not write section " + section + " of this card.")
-                    .exception();
+            throw Problems.forbidden(self.id() + " may not write section " + section + " of this card.");
         }
     }
 
     /** Refuses a card that is erased as a whole. */
     public static void requireNotErased(Session session, CardId card) {
         if (new Erasures(session).of(card).stream().anyMatch(Erasures.Latest::wholeCard)) {
-            throw Problem.of(410, "card-erased", "Card erased", "The card is erased. Open a new one.")
-                    .exception();
+            throw new ProblemException(410, "card-erased", "Card erased", "The card is erased. Open a new one.");
         }
     }
 
     private Parties opening(Submission submission, Parties parties) {
         if (!epoch.members().containsAll(parties.listed().orElse(List.of()))
                 || submission.section() != Section.IDENTITY) {
-            throw Problem.of(
-                            422,
-                            "card-not-opened",
-                            "Card cannot be opened",
-                            "The first change must have entries of section identity, and all parties must be members.")
-                    .exception();
+            throw new ProblemException(
+                    422,
+                    "card-not-opened",
+                    "Card cannot be opened",
+                    "The first change must have entries of section identity, and all parties must be members.");
         }
         return parties.equals(Parties.ALL) ? UsualParties.of(epoch, self.id(), submission.resources()) : parties;
     }
@@ -108,12 +95,10 @@ public final class Entitlement {
     }
 
     private static ProblemException notHandedOver(String detail) {
-        return Problem.of(422, "card-not-handed-over", "Card cannot be handed over", detail)
-                .exception();
+        return new ProblemException(422, "card-not-handed-over", "Card cannot be handed over", detail);
     }
 
     private static ProblemException unsatisfiable(String detail) {
-        return Problem.of(422, "policy-unsatisfiable", "Policy cannot be satisfied", detail)
-                .exception();
+        return new ProblemException(422, "policy-unsatisfiable", "Policy cannot be satisfied", detail);
     }
 }

@@ -1,6 +1,5 @@
 package health.countersign.member.submit;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
@@ -9,10 +8,6 @@ import health.countersign.domain.Handover;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.Section;
-import health.countersign.json.JsonLimits;
-import health.countersign.json.MalformedJsonException;
-import health.countersign.json.StrictJson;
 import health.countersign.member.content.Content;
 import health.countersign.member.identity.MemberIdentity;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
@@ -39,37 +33,15 @@ public final class HandoverReader {
      * @throws MalformedException if the body is no handover
      */
     public static Submission read(MemberIdentity self, CardId card, byte[] body) {
-        Fields fields = Fields.of(tree(body));
-        List<OrganizationId> parties = fields.list("parties", id -> new OrganizationId((String) id));
+        Fields fields = Fields.of(SubmissionReader.read(body));
+        List<OrganizationId> parties = fields.values("parties", OrganizationId::new);
         if (parties.isEmpty()) {
             throw fields.malformed("parties", "'parties' must name an organization");
         }
         Handover handover = new Handover(List.copyOf(new TreeSet<>(parties)), fields.bool("history"));
         String reason = fields.has("reason") ? fields.string("reason") : "";
         fields.end();
-        Content.Entry entry = author(self);
-        List<JsonNode> resources = List.of(entry.resource());
-        return new Submission(
-                card,
-                Optional.empty(),
-                Section.IDENTITY,
-                reason,
-                List.of(entry),
-                resources,
-                Set.of(),
-                List.of(),
-                Map.of(),
-                Set.of(),
-                DEADLINE,
-                Optional.of(handover));
-    }
-
-    private static Object tree(byte[] body) {
-        try {
-            return StrictJson.read(body, JsonLimits.BODY);
-        } catch (MalformedJsonException e) {
-            throw new MalformedException("", "the body is not valid JSON");
-        }
+        return Submission.of(card, reason, author(self), DEADLINE, Optional.of(handover));
     }
 
     /** With the same id on every card, and no other organization writes it. */

@@ -3,6 +3,7 @@ package health.countersign.member.submit;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
+import health.countersign.member.identity.Chores;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.store.engine.Session;
@@ -24,8 +25,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Says again, byte for byte, what this organization signed and nobody has decided: the log may have lost what it
@@ -38,7 +37,6 @@ public final class Reminder {
     private static final long LOOK_MILLIS = 5_000;
 
     private static final Instant NOT_BEGUN = Instant.ofEpochMilli(Long.MAX_VALUE);
-    private static final Logger LOG = LoggerFactory.getLogger(Reminder.class);
 
     private final Vertx vertx;
     private final MemberIdentity self;
@@ -93,9 +91,7 @@ public final class Reminder {
                         .compose(words -> say(due(words, own, anew)).map(words)))
                 .onFailure(failure -> lost.addAll(anew))
                 .compose(this::forget)
-                .onFailure(failure -> LOG.atWarn()
-                        .addKeyValue("failure", failure.getClass().getSimpleName())
-                        .log("failed to send again what is undecided; retrying"));
+                .onFailure(failure -> Chores.failed("send again what is undecided", failure));
     }
 
     /** The validator of a log that was set up anew does not know how these ended, and would decide them once more. */

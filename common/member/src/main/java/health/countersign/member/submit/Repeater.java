@@ -1,17 +1,14 @@
 package health.countersign.member.submit;
 
 import health.countersign.domain.ChangeId;
+import health.countersign.member.identity.Chores;
 import health.countersign.member.identity.StoreExecutor;
-import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.proposal.Repeats;
 import health.countersign.member.store.proposal.Repeats.Ended;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Looks now and then for proposals that nobody decided and that could not be made again at once: others had to repeat
@@ -22,44 +19,29 @@ public final class Repeater {
     private static final Duration LOOK = Duration.ofSeconds(10);
     private static final Duration LONGEST = Duration.ofHours(1);
     private static final int MOST_DOUBLINGS = 10;
-    private static final Logger LOG = LoggerFactory.getLogger(Repeater.class);
 
-    private final Vertx vertx;
     private final StoreExecutor work;
     private final Resubmitter resubmitter;
     private final Submitter submitter;
     /** When each was first seen here, by {@link System#nanoTime}: a wrong clock may be why it ended. */
     private Map<ChangeId, Long> seen = Map.of();
 
-    private long timer;
+    public Repeater(StoreExecutor work, Resubmitter resubmitter, Submitter submitter) {
 
-    public Repeater(Vertx vertx, StoreExecutor work, Resubmitter resubmitter, Submitter submitter) {
-        this.vertx = vertx;
         this.work = work;
         this.resubmitter = resubmitter;
         this.submitter = submitter;
     }
 
-    public void start() {
-        timer = vertx.setPeriodic(LOOK.toMillis(), tick -> look());
+    public void start(Chores chores) {
+        chores.every(LOOK, "repeat expired proposals", this::look);
     }
 
-    public void stop() {
-        vertx.cancelTimer(timer);
-    }
-
-    private void look() {
-        work.read(session -> new Repeats(session).anyCommitted())
-                .compose(any -> any ? work.write(this::forget) : Future.succeededFuture())
-                .compose(v -> repeat())
-                .onFailure(failure -> LOG.atWarn()
-                        .addKeyValue("failure", failure.getClass().getSimpleName())
-                        .log("failed to repeat expired proposals; retrying later"));
-    }
-
-    private Void forget(Session session) {
-        new Repeats(session).removeCommitted();
-        return null;
+    private Future<?> look() {
+        return work.read(session -> new Repeats(session).anyCommitted())
+                .compose(any ->
+                        any ? work.change(session -> new Repeats(session).removeCommitted()) : Future.succeededFuture())
+                .compose(v -> repeat());
     }
 
     /** Takes what is still there at a later look. */

@@ -37,17 +37,7 @@ import java.util.Set;
  * expired, or what it requires did; or two organizations gave a section its first keys at once, and it came too late
  * with its own; or an epoch, a handover or the end of a consent came first. A group is proposed again as a whole.
  */
-public final class Resubmitter {
-    private final MemberIdentity self;
-    private final Author author;
-    private final InstantSource clock;
-
-    public Resubmitter(MemberIdentity self, Author author, InstantSource clock) {
-        this.self = self;
-        this.author = author;
-        this.clock = clock;
-    }
-
+public record Resubmitter(MemberIdentity self, Author author, InstantSource clock) {
     /**
      * What takes the place of a proposal that just ended; what it requires is there, or is not needed. One that
      * expires again and again is left for later: what is wrong, such as a clock, may be wrong for long.
@@ -207,12 +197,10 @@ public final class Resubmitter {
         for (ChangeId need : header.requires()) {
             Optional<StoredProposal> stored = proposals.find(need);
             Optional<ChangeId> replacement = stored.flatMap(StoredProposal::replacedBy);
-            boolean gone = stored.map(StoredProposal::state)
-                    .filter(state -> state == ProposalState.REJECTED || state == ProposalState.EXPIRED)
-                    .isPresent();
+
             if (replacement.isPresent()) {
                 requires.add(replacement.get());
-            } else if (!gone) {
+            } else if (stored.filter(StoredProposal::isGone).isEmpty()) {
                 requires.add(need);
             }
         }

@@ -25,20 +25,12 @@ import java.util.stream.Collectors;
  * Finds the versions on which an old proposal is made again: those that it was made on, or what took their place. It
  * has none where somebody changed in the meantime what it would change.
  */
-final class StandingBases {
-    private final Session session;
-    private final Header header;
-    private final Map<TouchKey, Optional<ChangeId>> bases;
-
-    StandingBases(Session session, Header header) {
-        this.session = session;
-        this.header = header;
-        this.bases = header.touches().stream().collect(Collectors.toMap(Touch::key, Touch::base));
-    }
-
+record StandingBases(Session session, Header header) {
     /** The version of everything that the proposal touches, by name; empty if it is overtaken. */
     Optional<Map<String, Optional<ChangeId>>> of(ReadResult.Opened opened) {
         Map<String, Optional<ChangeId>> standing = new HashMap<>();
+        Map<TouchKey, Optional<ChangeId>> bases =
+                header.touches().stream().collect(Collectors.toMap(Touch::key, Touch::base));
         Optional<SectionKeys> keys = keys();
         if (keys.isEmpty()) {
             return Optional.of(standing);
@@ -67,7 +59,7 @@ final class StandingBases {
     private boolean stands(Optional<ChangeId> base, Optional<ChangeId> latest) {
         Optional<StoredProposal> expected = base.flatMap(this::successor);
         return latest.equals(expected.map(StoredProposal::change).or(() -> base))
-                || expected.filter(StandingBases::isGone)
+                || expected.filter(StoredProposal::isGone)
                         .filter(gone -> leaves(gone, latest))
                         .isPresent();
     }
@@ -80,13 +72,6 @@ final class StandingBases {
             last = last.flatMap(StoredProposal::replacedBy).flatMap(proposals::find);
         }
         return last;
-    }
-
-    private static boolean isGone(StoredProposal proposal) {
-        return switch (proposal.state()) {
-            case REJECTED, EXPIRED -> true;
-            default -> false;
-        };
     }
 
     /** A version that came to nothing leaves the one before it, unless its author proposes the same again. */

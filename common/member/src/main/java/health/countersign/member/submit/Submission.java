@@ -11,6 +11,7 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.member.content.Content;
 import health.countersign.member.review.resource.FhirReference;
+import health.countersign.member.review.resource.SectionTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,32 +54,22 @@ public record Submission(
         }
     }
 
-    /** A change that leaves the parties as they are. */
-    public Submission(
-            CardId card,
-            Optional<Parties> opens,
-            Section section,
-            String reason,
-            List<Content.Entry> entries,
-            List<JsonNode> resources,
-            Set<String> facts,
-            List<Citation> citations,
-            Map<String, Optional<ChangeId>> bases,
-            Set<ChangeId> requires,
-            Duration deadline) {
-        this(
+    /** A change of one entry that this service writes itself, on a card that is open. */
+    public static Submission of(
+            CardId card, String reason, Content.Entry entry, Duration deadline, Optional<Handover> handover) {
+        return new Submission(
                 card,
-                opens,
-                section,
+                Optional.empty(),
+                SectionTable.r4().sectionOf(entry.type()),
                 reason,
-                entries,
-                resources,
-                facts,
-                citations,
-                bases,
-                requires,
+                List.of(entry),
+                List.of(entry.resource()),
+                Set.of(),
+                List.of(),
+                Map.of(),
+                Set.of(),
                 deadline,
-                Optional.empty());
+                handover);
     }
 
     /** Whether a citation shows what this reference means. */

@@ -16,7 +16,7 @@ import health.countersign.member.content.Content;
 import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.review.resource.SectionTable;
 import health.countersign.member.review.resource.SectionTable.UnsupportedTypeException;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -92,7 +92,8 @@ public final class SubmissionReader {
                 citations(),
                 bases(),
                 requires,
-                deadline());
+                deadline(),
+                Optional.empty());
     }
 
     private List<Content.Entry> entries() {
@@ -137,25 +138,20 @@ public final class SubmissionReader {
                 sections.add(SectionTable.r4().sectionOf(entries.get(i).type()));
             } catch (UnsupportedTypeException e) {
                 String type = ID.matcher(e.type()).matches() ? e.type() : "?";
-                throw Problem.of(
-                                422,
-                                "type-unsupported",
-                                "Resource type not supported",
-                                "Entry " + i + " is of type " + type + ", which belongs to no section.")
-                        .exception();
+                throw new ProblemException(
+                        422,
+                        "type-unsupported",
+                        "Resource type not supported",
+                        "Entry " + i + " is of type " + type + ", which belongs to no section.");
             }
         }
         if (sections.size() > 1) {
-            throw Problem.of(
-                            422,
-                            "sections-mixed",
-                            "Multiple sections",
-                            "All entries of a change must belong to one section. These belong to "
-                                    + sections.stream()
-                                            .map(Section::wire)
-                                            .sorted()
-                                            .toList() + ".")
-                    .exception();
+            throw new ProblemException(
+                    422,
+                    "sections-mixed",
+                    "Multiple sections",
+                    "All entries of a change must belong to one section. These belong to "
+                            + sections.stream().map(Section::wire).sorted().toList() + ".");
         }
         return sections.iterator().next();
     }
@@ -201,7 +197,7 @@ public final class SubmissionReader {
         return Optional.ofNullable(fields.get(name)).map(SubmissionReader::read);
     }
 
-    private static Object read(byte[] json) {
+    static Object read(byte[] json) {
         try {
             return StrictJson.read(json, JsonLimits.BODY);
         } catch (MalformedJsonException e) {

@@ -5,16 +5,19 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
 import health.countersign.member.identity.ChangeWaiters;
+import health.countersign.member.identity.Chores;
 import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.proposal.Outbox;
 import health.countersign.member.store.proposal.Outbox.OutboxRecord;
+import health.countersign.member.store.proposal.Repeats;
 import health.countersign.member.store.proposal.StoredProposal;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,8 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes submissions to the log: signed and kept first, then appended, exactly the kept bytes, until the log has
@@ -31,9 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Submitter {
     public static final long PATIENCE_MILLIS = 3_000;
-    private static final long RESEND_MILLIS = 2_000;
     private static final long ROOM_MILLIS = 50;
-    private static final Logger LOG = LoggerFactory.getLogger(Submitter.class);
 
     private final Vertx vertx;
     private final StoreExecutor work;
@@ -42,7 +41,6 @@ public final class Submitter {
     private final ChangeWaiters arrivals;
     private final SubmissionLimit limit;
     private final Set<ChangeId> unconfirmed = new LinkedHashSet<>();
-    private long resending;
 
     /** @param ledgerNanos how long the ledger takes for a batch, lately */
     public Submitter(
@@ -62,12 +60,8 @@ public final class Submitter {
     }
 
     /** From now on sends again what the log does not confirm. */
-    public void start() {
-        resending = vertx.setPeriodic(RESEND_MILLIS, tick -> resend());
-    }
-
-    public void stop() {
-        vertx.cancelTimer(resending);
+    public void start(Chores chores) {
+        chores.every(Duration.ofSeconds(2), "read the outbox", this::resend);
     }
 
     /**
@@ -103,9 +97,13 @@ public final class Submitter {
                 : Future.failedFuture(tooMany().exception());
     }
 
-    /** The same with the patience of somebody who does not say. */
-    public Future<OutboxRecord> post(Submission submission, BiConsumer<Session, OutboxRecord> also) {
-        return post(List.of(submission), also, PATIENCE_MILLIS, PATIENCE_MILLIS);
+    /** The same for a change of this service's own, which is proposed again for as long as nobody decides it. */
+    public Future<OutboxRecord> post(Submission submission) {
+        return post(
+                List.of(submission),
+                (session, parcel) -> new Repeats(session).add(parcel.change(), submission.deadline()),
+                PATIENCE_MILLIS,
+                PATIENCE_MILLIS);
     }
 
     private Future<List<OutboxRecord>> signAdmitted(
@@ -127,11 +125,6 @@ public final class Submitter {
                         "Too many pending changes",
                         "Changes arrive faster than they are confirmed. This one was not submitted. Try again later.")
                 .retry();
-    }
-
-    /** It came too late to take a proposal back. */
-    public static Problem alreadyApproved() {
-        return Withdrawal.alreadyApproved();
     }
 
     /**
@@ -198,24 +191,17 @@ public final class Submitter {
                 .mapEmpty();
     }
 
-    private void resend() {
+    private Future<?> resend() {
         if (unconfirmed.isEmpty()) {
-            return;
+            return Future.succeededFuture();
         }
         List<ChangeId> again = List.copyOf(unconfirmed);
-        work.read(session -> again.stream()
+        return work.read(session -> again.stream()
                         .flatMap(change -> new Outbox(session).find(change).stream())
                         .toList())
                 .onSuccess(parcels -> {
                     again.forEach(unconfirmed::remove);
                     parcels.forEach(this::send);
-                })
-                .onFailure(Submitter::notRead);
-    }
-
-    private static void notRead(Throwable failure) {
-        LOG.atWarn()
-                .addKeyValue("failure", failure.getClass().getSimpleName())
-                .log("failed to read the outbox; retrying");
+                });
     }
 }

@@ -12,18 +12,19 @@ import health.countersign.member.store.proposal.ProposalState;
 import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.store.proposal.Repeats;
 import health.countersign.member.store.proposal.StoredProposal;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import java.util.List;
 import java.util.Optional;
 
 /** Takes back a proposal: its author refuses it itself. */
-record Withdrawal(MemberIdentity self, Session session) {
+public record Withdrawal(MemberIdentity self, Session session) {
     /** Why an author refuses its own proposal. */
     static final String CODE = "withdrawn";
 
-    static Problem alreadyApproved() {
-        return Problem.of(
+    /** It came too late. */
+    public static ProblemException alreadyApproved() {
+        return new ProblemException(
                 409,
                 "already-approved",
                 "Proposal already approved",
@@ -38,15 +39,14 @@ record Withdrawal(MemberIdentity self, Session session) {
         StoredProposal last = last(change);
         OrganizationId author = last.header().author();
         if (!author.equals(self.id())) {
-            throw Problems.forbidden("Only " + author + ", the author of this proposal, can withdraw it.")
-                    .exception();
+            throw Problems.forbidden("Only " + author + ", the author of this proposal, can withdraw it.");
         }
         Optional<Answer> before = new Answers(session).own(last.change());
         if (before.isPresent()) {
             return new Withdrawn(last, before.get());
         }
         if (last.state() == ProposalState.COMMITTED || last.state() == ProposalState.ENDORSED) {
-            throw alreadyApproved().exception();
+            throw alreadyApproved();
         }
         Answer refusal = refusal(last);
         new Answers(session).addOwn(refusal);
@@ -59,7 +59,7 @@ record Withdrawal(MemberIdentity self, Session session) {
         StoredProposal last = proposals
                 .find(change)
                 .filter(stored -> self.isAmong(stored.header().parties()))
-                .orElseThrow(() -> Problems.notFound().exception());
+                .orElseThrow(Problems::notFound);
         while (last.replacedBy().isPresent()) {
             last = proposals.find(last.replacedBy().get()).orElseThrow();
         }
@@ -67,11 +67,9 @@ record Withdrawal(MemberIdentity self, Session session) {
     }
 
     private Answer refusal(StoredProposal own) {
-        ChangeId change = own.change();
+
         OrganizationKeys keys = Author.keys(
                 self, self.rules(session, self.lane(own.header().card())).epoch());
-        List<Finding> reasons = List.of(Finding.of(CODE));
-        byte[] bytes = Answer.Refusal.signedBytes(own.header().consortium(), change, self.id(), reasons);
-        return new Answer.Refusal(change, self.id(), reasons, self.sign(keys, bytes));
+        return self.refuse(keys, own.header().consortium(), own.change(), List.of(Finding.of(CODE)));
     }
 }

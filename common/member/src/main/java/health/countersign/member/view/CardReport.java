@@ -44,20 +44,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A card as this organization may see it, and its history: every version, who made it and who signed it. */
-public final class CardReport {
+public record CardReport(MemberIdentity self, ProposalReport proposals) {
     /** More cards are not one person's: an id or a number without a system that many have. */
     private static final int OF_ONE_PERSON = 100;
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final String CLAIM = "Claim";
-
-    private final MemberIdentity self;
-    private final ProposalReport proposals;
-
-    public CardReport(MemberIdentity self, ProposalReport proposals) {
-        this.self = self;
-        this.proposals = proposals;
-    }
 
     /**
      * The committed entries of the sections that this organization reads, each with its version and receipt, and
@@ -65,7 +57,7 @@ public final class CardReport {
      */
     public Optional<ObjectNode> card(Session session, CardId card) {
         UnconfirmedEntries unconfirmed = new UnconfirmedEntries(self, session, proposals, card);
-        Optional<Parties> parties = visible(session, card).or(unconfirmed::parties);
+        Optional<Parties> parties = self.sees(session, card).or(unconfirmed::parties);
         if (parties.isEmpty()) {
             return Optional.empty();
         }
@@ -105,7 +97,7 @@ public final class CardReport {
 
     private void effect(ObjectNode node, Stored consent) {
         Optional<Permit> permit = Permit.of(
-                        FhirJson.read(consent.body().array()), self.epoch().amendment())
+                        FhirJson.read(consent.body()), self.epoch().amendment())
                 .filter(found -> found.holds(WallClock.system().instant()));
         node.put("effect", Permit.effect(permit.isPresent()));
         permit.ifPresent(
@@ -132,7 +124,7 @@ public final class CardReport {
 
     /** Every change of the card in the order of the ledger, and what waits or was refused. */
     public Optional<ObjectNode> history(Session session, CardId card) {
-        Optional<Parties> parties = visible(session, card);
+        Optional<Parties> parties = self.sees(session, card);
         if (parties.isEmpty()) {
             return Optional.empty();
         }
@@ -158,7 +150,7 @@ public final class CardReport {
     /** The reports of all changes that are not committed, or never will be, in the order in which they came. */
     public Optional<ObjectNode> proposals(Session session, CardId card) {
         Optional<Parties> parties =
-                visible(session, card).or(new UnconfirmedEntries(self, session, proposals, card)::parties);
+                self.sees(session, card).or(new UnconfirmedEntries(self, session, proposals, card)::parties);
         return parties.map(known -> {
             ObjectNode body = head(session, card, known);
             ArrayNode list = body.putArray("proposals");
@@ -170,11 +162,6 @@ public final class CardReport {
                             .forEach(report -> list.add(report.body()));
             return body;
         });
-    }
-
-    /** The parties of a card of which this organization is one, or was. */
-    public Optional<Parties> visible(Session session, CardId card) {
-        return self.sees(session, card);
     }
 
     private ObjectNode change(Session session, CommittedChange change) {
@@ -269,7 +256,7 @@ public final class CardReport {
             next = new Cards(session).page(last, limit);
             next.stream()
                     .filter(card ->
-                            page.size() < limit && visible(session, card).isPresent())
+                            page.size() < limit && self.sees(session, card).isPresent())
                     .forEach(page::add);
             last = next.isEmpty() ? last : Optional.of(next.get(next.size() - 1));
         } while (page.size() < limit && next.size() == limit);

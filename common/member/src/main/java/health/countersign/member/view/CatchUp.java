@@ -3,7 +3,6 @@ package health.countersign.member.view;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.store.Filling;
-import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.reads.RecordOfReads;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -134,16 +133,13 @@ public final class CatchUp {
     }
 
     private void complete() {
-        work.write(this::complete).onSuccess(v -> become(State.CURRENT)).onFailure(fullOrAway -> {
-            if (!stopped) {
-                vertx.setTimer(LOOK_MILLIS, fired -> complete());
-            }
-        });
-    }
-
-    private Void complete(Session session) {
-        new Filling(session).end();
-        return null;
+        work.change(session -> new Filling(session).end())
+                .onSuccess(v -> become(State.CURRENT))
+                .onFailure(fullOrAway -> {
+                    if (!stopped) {
+                        vertx.setTimer(LOOK_MILLIS, fired -> complete());
+                    }
+                });
     }
 
     private void become(State now) {

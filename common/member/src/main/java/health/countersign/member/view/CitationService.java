@@ -8,7 +8,6 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.member.card.ContentReader;
 import health.countersign.member.card.Heritage;
-import health.countersign.member.card.ReadResult;
 import health.countersign.member.content.ContentLeaves;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.review.resource.FhirReference;
@@ -30,22 +29,10 @@ import java.util.Set;
 /**
  * Opens leaves of confirmed changes for parties of the card that write claims, and for readers of the section. The
  * whole content is for readers only.
+ *
+ * @param contents what is kept from one request to the next
  */
-public final class CitationService {
-    private final MemberIdentity self;
-    private final Session session;
-    private final CitedContents contents;
-
-    public CitationService(MemberIdentity self, Session session) {
-        this(self, session, new CitedContents());
-    }
-
-    /** @param contents what is kept from one request to the next */
-    public CitationService(MemberIdentity self, Session session, CitedContents contents) {
-        this.self = self;
-        this.session = session;
-        this.contents = contents;
-    }
+public record CitationService(MemberIdentity self, Session session, CitedContents contents) {
 
     /** The committed version of the entry that a reference means. */
     public Stored find(CardId card, OrganizationId requester, FhirReference reference) {
@@ -101,25 +88,23 @@ public final class CitationService {
         }
         if (!requester.equals(self.id())
                 && !new Heritage(self, session, proposal.header().card()).reaches(proposal.proposal(), requester)) {
-            throw Problems.forbidden("The card was handed to this organization without what was written before.")
-                    .exception();
+            throw Problems.forbidden("The card was handed to this organization without what was written before.");
         }
         boolean reader = self.document().reads(requester, proposal.header().section());
         if (fields.contains(LeafField.CONTENT) && !reader) {
-            throw Problems.forbidden("Only organizations that read the section may get the whole content.")
-                    .exception();
+            throw Problems.forbidden("Only organizations that read the section may get the whole content.");
         }
         return contents.of(change, () -> open(proposal))
                 .filter(leaves -> place < leaves.entries())
-                .orElseThrow(() -> Problems.notFound().exception())
+                .orElseThrow(Problems::notFound)
                 .cite(change, place, fields);
     }
 
     private Optional<ContentLeaves> open(StoredProposal proposal) {
-        ReadResult reading = new ContentReader(self, session).read(proposal.header(), proposal.ciphertext());
-        return reading instanceof ReadResult.Opened opened
-                ? Optional.of(ContentLeaves.of(opened.content(), opened.resources()))
-                : Optional.empty();
+        return new ContentReader(self, session)
+                .read(proposal.header(), proposal.ciphertext())
+                .opened()
+                .map(opened -> ContentLeaves.of(opened.content(), opened.resources()));
     }
 
     private StoredProposal proposal(CardId card, OrganizationId requester, ChangeId change) {
@@ -127,7 +112,7 @@ public final class CitationService {
         StoredProposal proposal = new Proposals(session)
                 .find(change)
                 .filter(stored -> stored.header().card().equals(card))
-                .orElseThrow(() -> Problems.notFound().exception());
+                .orElseThrow(Problems::notFound);
         requireEntitled(requester, proposal.header().section());
         return proposal;
     }
@@ -140,15 +125,14 @@ public final class CitationService {
                         || String.valueOf(each.place()).equals(entry))
                 .map(Stored::place)
                 .findFirst()
-                .orElseThrow(() -> Problems.notFound().exception());
+                .orElseThrow(Problems::notFound);
     }
 
     /** Checked before anything is looked up, so that nobody learns what is there by asking for it. */
     private void requireEntitled(OrganizationId requester, Section section) {
         if (!isEntitled(requester, section)) {
             throw Problems.forbidden(
-                            "Only organizations that write claims may get citations of section " + section + ".")
-                    .exception();
+                    "Only organizations that write claims may get citations of section " + section + ".");
         }
     }
 
@@ -158,7 +142,7 @@ public final class CitationService {
 
     private void requireParty(CardId card, OrganizationId requester) {
         if (!self.shares(session, card, requester)) {
-            throw Problems.notFound().exception();
+            throw Problems.notFound();
         }
     }
 

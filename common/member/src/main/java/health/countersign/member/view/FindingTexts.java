@@ -2,7 +2,6 @@ package health.countersign.member.view;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.BatchCondition;
 import health.countersign.domain.Finding;
 import health.countersign.domain.Rejection;
@@ -38,12 +37,10 @@ public final class FindingTexts {
 
     ArrayNode findings(List<Finding> findings) {
         ArrayNode nodes = JsonNodeFactory.instance.arrayNode();
-        for (Finding finding : findings) {
-            ObjectNode node = nodes.addObject();
-            node.put("code", finding.code());
-            node.put("pointer", finding.pointer());
-            node.put("sentence", of(finding.code()));
-        }
+        findings.forEach(finding -> nodes.addObject()
+                .put("code", finding.code())
+                .put("pointer", finding.pointer())
+                .put("sentence", of(finding.code())));
         return nodes;
     }
 }

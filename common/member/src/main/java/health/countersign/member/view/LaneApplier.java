@@ -41,31 +41,15 @@ import org.slf4j.LoggerFactory;
  * Applies one lane of the ledger, transaction by transaction: what stands moves the cards, what does not is
  * reported.
  */
-public final class LaneApplier {
+public record LaneApplier(
+        MemberIdentity self,
+        StoreExecutor work,
+        AppliedLanes lanes,
+        ChangeWaiters arrivals,
+        EpochListener epochs,
+        int lane) {
     private static final int WHOLE_TRANSACTION = -1;
     private static final Logger LOG = LoggerFactory.getLogger(LaneApplier.class);
-
-    private final MemberIdentity self;
-    private final StoreExecutor work;
-    private final AppliedLanes lanes;
-    private final ChangeWaiters arrivals;
-    private final EpochListener epochs;
-    private final int lane;
-
-    public LaneApplier(
-            MemberIdentity self,
-            StoreExecutor work,
-            AppliedLanes lanes,
-            ChangeWaiters arrivals,
-            EpochListener epochs,
-            int lane) {
-        this.epochs = epochs;
-        this.self = self;
-        this.work = work;
-        this.lanes = lanes;
-        this.arrivals = arrivals;
-        this.lane = lane;
-    }
 
     /** A verdict, the head from which it was reached, and the versions that hold before and after it. */
     private record Judged(Head from, TransactionVerdict verdict, long before, long after) {}

@@ -2,11 +2,9 @@ package health.countersign.member.view;
 
 import health.countersign.ledger.CannotJudgeException;
 import health.countersign.ledger.LaneFollower;
-import health.countersign.ledger.Ledger;
 import health.countersign.ledger.Transaction;
-import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.identity.Tools;
 import health.countersign.member.seal.AppliedLanes;
 import health.countersign.member.seal.SealHandler;
 import health.countersign.member.store.engine.Session;
@@ -16,7 +14,6 @@ import health.countersign.member.store.ledger.Lanes.Head;
 import health.countersign.member.store.ledger.MissedEpochs;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,13 +30,10 @@ public final class LedgerView {
     private static final int MOST_LOOKS = 200;
     private static final Logger LOG = LoggerFactory.getLogger(LedgerView.class);
 
-    private final Vertx vertx;
     private final MemberIdentity self;
-    private final StoreExecutor work;
-    private final Ledger ledger;
+    private final Tools tools;
     private final AppliedLanes applied;
     private final SealHandler seals;
-    private final ChangeWaiters arrivals;
     private final Map<String, Promise<Void>> awaited = new HashMap<>();
     /** The last transaction of each lane at the start. */
     private final List<Optional<String>> ends = new ArrayList<>();
@@ -47,17 +41,11 @@ public final class LedgerView {
     private LaneFollower follower;
     private volatile boolean outdated;
 
-    /** What the read model works with. */
-    public record Tools(Vertx vertx, StoreExecutor work, Ledger ledger, ChangeWaiters arrivals) {}
-
     public LedgerView(MemberIdentity self, Tools tools, AppliedLanes applied, SealHandler seals) {
-        this.vertx = tools.vertx();
         this.self = self;
-        this.work = tools.work();
-        this.ledger = tools.ledger();
+        this.tools = tools;
         this.applied = applied;
         this.seals = seals;
-        this.arrivals = tools.arrivals();
     }
 
     /**
@@ -66,7 +54,8 @@ public final class LedgerView {
      * asked: the rest of the work need not wait for it.
      */
     public Future<Void> start(EpochListener epochs) {
-        return work.write(session -> {
+        return tools.work()
+                .write(session -> {
                     List<Head> heads = new ArrayList<>();
                     for (int lane = 0; lane < self.document().lanes(); lane++) {
                         Lanes lanes = new Lanes(session);
@@ -82,13 +71,15 @@ public final class LedgerView {
 
     /** Succeeds when all is applied that the ledger holds of a lane now; fails if it is away, or that takes long. */
     public Future<Void> reach(int lane) {
-        return ledger.head(self.consortium().lanes().get(lane))
+        return tools.ledger()
+                .head(self.consortium().lanes().get(lane))
                 .compose(head ->
                         head.map(end -> reach(lane, end.id(), MOST_LOOKS)).orElseGet(Future::succeededFuture));
     }
 
     private Future<Void> reach(int lane, String end, int looks) {
-        return work.read(session -> {
+        return tools.work()
+                .read(session -> {
                     self.recall(session);
                     return isApplied(session, lane, end);
                 })
@@ -98,7 +89,7 @@ public final class LedgerView {
                     }
                     return looks == 0
                             ? Future.failedFuture("the read model is behind the ledger on lane " + lane)
-                            : work.after(LOOK_MILLIS).compose(v -> reach(lane, end, looks - 1));
+                            : tools.work().after(LOOK_MILLIS).compose(v -> reach(lane, end, looks - 1));
                 });
     }
 
@@ -110,18 +101,20 @@ public final class LedgerView {
     /** Whether everything is applied that the ledger held when this was first answered; fails while it is away. */
     public Future<Boolean> isCaughtUp() {
         if (ends.isEmpty()) {
-            return Future.all(
-                            self.consortium().lanes().stream().map(ledger::head).toList())
+            return Future.all(self.consortium().lanes().stream()
+                            .map(tools.ledger()::head)
+                            .toList())
                     .compose(all -> {
                         all.<Optional<Transaction>>list().forEach(head -> ends.add(head.map(Transaction::id)));
                         return isCaughtUp();
                     });
         }
-        return work.read(session -> IntStream.range(0, ends.size())
-                .allMatch(lane -> ends.get(lane).stream().allMatch(end -> isApplied(session, lane, end))));
+        return tools.work()
+                .read(session -> IntStream.range(0, ends.size())
+                        .allMatch(lane -> ends.get(lane).stream().allMatch(end -> isApplied(session, lane, end))));
     }
 
-    private static boolean isApplied(Session session, int lane, String transaction) {
+    static boolean isApplied(Session session, int lane, String transaction) {
         return new Changes(session).applied(transaction)
                 || new Lanes(session)
                         .head(lane)
@@ -142,7 +135,7 @@ public final class LedgerView {
             String id = self.consortium().lanes().get(lane);
             Head head = heads.get(lane);
             caughtUp.add(caughtUp(id, head));
-            LaneApplier applier = new LaneApplier(self, work, applied, arrivals, epochs, lane);
+            LaneApplier applier = new LaneApplier(self, tools.work(), applied, tools.arrivals(), epochs, lane);
             Optional<String> after = head.seq() == 0 ? Optional.empty() : Optional.of(head.transaction());
             int number = lane;
             lanes.add(new LaneFollower.Lane(id, after, (tx, height) -> {
@@ -153,7 +146,7 @@ public final class LedgerView {
                         .onFailure(failure -> failed(number, failure));
             }));
         }
-        follower = LaneFollower.start(vertx, ledger, lanes, LaneFollower.USUAL_POLL);
+        follower = LaneFollower.start(tools.vertx(), tools.ledger(), lanes, LaneFollower.USUAL_POLL);
         return Future.join(caughtUp).<Void>mapEmpty().recover(failure -> {
             LOG.atWarn()
                     .addKeyValue("failure", failure.getClass().getSimpleName())
@@ -163,7 +156,7 @@ public final class LedgerView {
     }
 
     private Future<Void> caughtUp(String lane, Head applied) {
-        return ledger.head(lane).compose(head -> {
+        return tools.ledger().head(lane).compose(head -> {
             if (head.isEmpty() || head.get().id().equals(applied.transaction())) {
                 return Future.succeededFuture();
             }

@@ -1,26 +1,19 @@
 package health.countersign.member.view;
 
 import health.countersign.domain.ChangeId;
-import health.countersign.ledger.Ledger;
 import health.countersign.ledger.Transaction;
 import health.countersign.member.answer.LostOutcomes;
 import health.countersign.member.answer.TimeHandler;
-import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.MemberIdentity;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.identity.Tools;
 import health.countersign.member.store.engine.Session;
-import health.countersign.member.store.ledger.Changes;
-import health.countersign.member.store.ledger.Lanes;
 import health.countersign.member.store.proposal.Outbox;
 import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.store.proposal.StoredProposal.Summary;
-import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -45,15 +38,6 @@ public final class LostOutcomeHandler {
     private static final int ATTEMPTS = 100;
     private static final Optional<Set<ChangeId>> NOT_YET = Optional.empty();
     private static final Logger LOG = LoggerFactory.getLogger(LostOutcomeHandler.class);
-
-    /** What an organization works with. */
-    public record Tools(
-            Vertx vertx,
-            StoreExecutor work,
-            EventLog log,
-            Ledger ledger,
-            ChangeWaiters arrivals,
-            InstantSource clock) {}
 
     /**
      * What the log says of itself. A time that only a broker's clock or only ours has reached is not believed: else a
@@ -137,21 +121,15 @@ public final class LostOutcomeHandler {
     /** As soon as everything is applied that the ledger held at this time of the log. */
     private Future<Void> end(int lane, LogTimes times, Transaction head, int attempts) {
         return tools.work()
-                .write(session -> applied(session, lane, head) ? Optional.of(end(session, lane, times)) : NOT_YET)
+                .write(session -> LedgerView.isApplied(session, lane, head.id())
+                        ? Optional.of(end(session, lane, times))
+                        : NOT_YET)
                 .compose(ended -> {
                     ended.orElse(Set.of()).forEach(tools.arrivals()::tellDecided);
                     return ended.isPresent() || attempts == 0
                             ? Future.succeededFuture()
                             : tools.vertx().timer(AGAIN_MILLIS).compose(v -> end(lane, times, head, attempts - 1));
                 });
-    }
-
-    private static boolean applied(Session session, int lane, Transaction head) {
-        return new Changes(session).applied(head.id())
-                || new Lanes(session)
-                        .head(lane)
-                        .filter(last -> last.transaction().equals(head.id()))
-                        .isPresent();
     }
 
     private Set<ChangeId> end(Session session, int lane, LogTimes times) {

@@ -30,26 +30,8 @@ import java.util.function.Function;
  * Keeps what the log says of proposals: others' answers, and what the validator made of them. The ledger has the
  * last word.
  */
-public final class OutcomeHandler {
-    private final StoreExecutor work;
-    private final ChangeWaiters arrivals;
-    private final Resubmitter resubmitter;
-    private final Submitter submitter;
-    private final LedgerEnds ledger;
-
-    public OutcomeHandler(
-            StoreExecutor work,
-            ChangeWaiters arrivals,
-            Resubmitter resubmitter,
-            Submitter submitter,
-            LedgerEnds ledger) {
-        this.ledger = ledger;
-        this.work = work;
-        this.arrivals = arrivals;
-        this.resubmitter = resubmitter;
-        this.submitter = submitter;
-    }
-
+public record OutcomeHandler(
+        StoreExecutor work, ChangeWaiters arrivals, Resubmitter resubmitter, Submitter submitter, LedgerEnds ledger) {
     /** What outcomes led to. */
     private record Led(List<ChangeId> endorsed, List<ChangeId> ended, List<OutboxRecord> again) {}
 

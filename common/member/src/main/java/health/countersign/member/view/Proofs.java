@@ -5,9 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.Header;
 import health.countersign.member.card.ContentReader;
-import health.countersign.member.card.ReadResult;
 import health.countersign.member.content.ContentLeaves;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.store.engine.Session;
@@ -97,7 +95,7 @@ public record Proofs(MemberIdentity self, Session session) {
 
     private void requireVisible(CardId card) {
         if (self.sees(session, card).isEmpty()) {
-            throw Problems.notFound().exception();
+            throw Problems.notFound();
         }
     }
 
@@ -105,20 +103,19 @@ public record Proofs(MemberIdentity self, Session session) {
         return new Changes(session)
                 .find(change)
                 .filter(found -> found.evidence().header().card().equals(card))
-                .orElseThrow(() -> Problems.notFound().exception());
+                .orElseThrow(Problems::notFound);
     }
 
     private Opened open(Place place) {
         ArrayNode leaves = JSON.arrayNode();
-        new Proposals(session).find(place.change()).ifPresent(proposal -> {
-            Header header = proposal.header();
-            if (new ContentReader(self, session).read(header, proposal.ciphertext())
-                    instanceof ReadResult.Opened opened) {
-                ContentLeaves.of(opened.content(), opened.resources())
+        new Proposals(session)
+                .find(place.change())
+                .flatMap(proposal -> new ContentReader(self, session)
+                        .read(proposal.header(), proposal.ciphertext())
+                        .opened())
+                .ifPresent(opened -> ContentLeaves.of(opened.content(), opened.resources())
                         .each((random, value) ->
-                                leaves.addArray().add(random.base64()).add(value.base64()));
-            }
-        });
+                                leaves.addArray().add(random.base64()).add(value.base64())));
         return new Opened(place, leaves);
     }
 }

@@ -34,16 +34,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Where a proposal stands: who approved on which basis, who refused why, who is awaited, what became of it. */
-public final class ProposalReport {
+public record ProposalReport(MemberIdentity self, FindingTexts sentences) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-
-    private final MemberIdentity self;
-    private final FindingTexts sentences;
-
-    public ProposalReport(MemberIdentity self, FindingTexts sentences) {
-        this.self = self;
-        this.sentences = sentences;
-    }
 
     /** A report, and whether it will still change. */
     public record Report(ObjectNode body, Header header, boolean isFinal) {}
@@ -147,15 +139,10 @@ public final class ProposalReport {
     }
 
     private static ObjectNode head(ChangeId change, Header header, ProposalState state) {
-        ObjectNode body = JSON.objectNode();
-        body.put("change", change.hex());
-        body.put("card", header.card().value());
-        body.put("section", header.section().wire());
-        body.put("author", header.author().value());
-        body.put("state", state.wire());
-        body.put("final", state.isFinal());
-        body.put("policy", header.policy());
-        body.put("deadline", header.deadline().toString());
+        ObjectNode body = JSON.objectNode().put("change", change.hex());
+        body.put("card", header.card().value()).put("section", header.section().wire());
+        body.put("author", header.author().value()).put("state", state.wire()).put("final", state.isFinal());
+        body.put("policy", header.policy()).put("deadline", header.deadline().toString());
         ArrayNode requires = body.putArray("requires");
         header.needs().stream().sorted().forEach(need -> requires.add(need.hex()));
         return body;
@@ -221,11 +208,7 @@ public final class ProposalReport {
             return Set.of();
         }
         try {
-            Decision decision = Decision.decide(
-                    self.epoch().resolve(header),
-                    valid(session, stored.change(), header),
-                    header.deadline(),
-                    Instant.EPOCH);
+            Decision decision = Decision.decide(self.epoch().resolve(header), valid(session, stored.change(), header));
             return decision instanceof Decision.Pending pending ? new TreeSet<>(pending.awaiting()) : Set.of();
         } catch (UnsatisfiablePolicyException nobodyCan) {
             return Set.of();

@@ -16,26 +16,25 @@ import java.util.Optional;
 /** What changes say, whatever became of them, as far as this organization may read it. */
 record ProposedEntries(MemberIdentity self, Session session) {
 
+    private Optional<Content> content(StoredProposal proposal) {
+        return new ContentReader(self, session)
+                .read(proposal.header(), proposal.ciphertext())
+                .opened()
+                .map(ReadResult.Opened::content);
+    }
+
     /** What this organization refused it has not kept in clear, but it can read it. */
     List<Content.Entry> of(StoredProposal proposal) {
         if (!self.reads(proposal.header().section())) {
             return List.of();
         }
         List<Content.Entry> kept = kept(proposal.change());
-        return kept.isEmpty()
-                        && new ContentReader(self, session).read(proposal.header(), proposal.ciphertext())
-                                instanceof ReadResult.Opened opened
-                ? opened.content().entries()
-                : kept;
+        return kept.isEmpty() ? content(proposal).map(Content::entries).orElse(kept) : kept;
     }
 
     /** Why its author made a change, if that can be read here. */
     Optional<String> reason(StoredProposal proposal) {
-        return self.reads(proposal.header().section())
-                        && new ContentReader(self, session).read(proposal.header(), proposal.ciphertext())
-                                instanceof ReadResult.Opened opened
-                ? Optional.of(opened.content().reason())
-                : Optional.empty();
+        return content(proposal).map(Content::reason);
     }
 
     /** What is kept in clear of a change: all of it, once it is committed. */

@@ -26,23 +26,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** How a consortium is, as one organization sees it: who is a member, who is silent, what waits. It names no card. */
-public final class StatusReport {
+public record StatusReport(MemberIdentity self, ProposalReport proposals, Session session, Epoch epoch) {
     /** Who has not answered for so long is silent. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private static final int MOST_UNANSWERED = 1_000;
-
-    private final MemberIdentity self;
-    private final ProposalReport proposals;
-    private final Session session;
-    private final Epoch epoch;
-
-    public StatusReport(MemberIdentity self, ProposalReport proposals, Session session) {
-        this.self = self;
-        this.proposals = proposals;
-        this.session = session;
-        this.epoch = self.epoch();
-    }
 
     public ObjectNode at(Instant now) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();

@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.MalformedException;
 import health.countersign.member.content.Content;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.review.resource.FhirJson;
+import health.countersign.member.review.resource.FhirPath;
 import health.countersign.member.review.resource.FhirReference;
 import health.countersign.member.review.resource.SectionTable;
 import health.countersign.member.store.engine.Session;
@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -32,7 +31,7 @@ import java.util.stream.Stream;
  * Where a message is that somebody sent: finds its changes by a business number, an id of FHIR, a change or a
  * transaction.
  */
-public final class Trace {
+public record Trace(MemberIdentity self, ProposalReport reports) {
     private static final int MOST_CHANGES = 100;
     /** What is not committed stands in no index of numbers: so many entries are read. */
     private static final int MOST_READ = 10_000;
@@ -41,14 +40,6 @@ public final class Trace {
     private static final int MOST_OPENED = 1_000;
 
     private static final String MESSAGE = "Message ";
-
-    private final MemberIdentity self;
-    private final ProposalReport reports;
-
-    public Trace(MemberIdentity self, ProposalReport reports) {
-        this.self = self;
-        this.reports = reports;
-    }
 
     /** Reports of changes, and the cards that they are on. */
     public record Traced(ObjectNode body, Set<CardId> cards) {}
@@ -156,7 +147,7 @@ public final class Trace {
         }
 
         private boolean isMeant(Bytes body) {
-            return read(body)
+            return FhirJson.readable(body.array())
                     .filter(resource -> reference.means(
                                     resource.path("resourceType").asText(),
                                     resource.path("id").asText())
@@ -165,22 +156,11 @@ public final class Trace {
                     .isPresent();
         }
 
-        /** @param identifier one, or a list of them: that depends on the type */
-        private boolean hasNumber(JsonNode identifier) {
-            if (identifier.isArray()) {
-                return Stream.iterate(0, i -> i < identifier.size(), i -> i + 1)
-                        .anyMatch(i -> hasNumber(identifier.get(i)));
-            }
-            String value = identifier.path("value").asText();
-            return text.equals(value) || text.equals(identifier.path("system").asText() + "|" + value);
-        }
-
-        private static Optional<JsonNode> read(Bytes body) {
-            try {
-                return Optional.of(FhirJson.read(body.array()));
-            } catch (MalformedException signedSo) {
-                return Optional.empty();
-            }
+        private boolean hasNumber(JsonNode identifiers) {
+            return FhirPath.each(identifiers)
+                    .anyMatch(number -> text.equals(number.path("value").asText())
+                            || text.equals(number.path("system").asText() + "|"
+                                    + number.path("value").asText()));
         }
     }
 }

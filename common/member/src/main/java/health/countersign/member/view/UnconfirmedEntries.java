@@ -81,8 +81,7 @@ final class UnconfirmedEntries {
 
     private ObjectNode node(StoredProposal proposal, Content.Entry entry) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
-        node.put("type", entry.type());
-        node.put("id", entry.id());
+        node.put("type", entry.type()).put("id", entry.id());
         node.put("version", proposal.change().hex());
         ProposalReport.at(node, proposal.appended());
         node.put("author", proposal.header().author().value());

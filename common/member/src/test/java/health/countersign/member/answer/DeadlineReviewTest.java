@@ -4,6 +4,7 @@ import static health.countersign.member.Village.change;
 import static health.countersign.member.Village.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Answer;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,8 +89,9 @@ class DeadlineReviewTest {
         House house = village.house("hospital-a");
         Author author =
                 new Author(house.self(), new ParsedEntries(), InstantSource.fixed(here), InstantSource.fixed(log));
-        ChangeId change = house.write(session ->
-                author.sign(session, Village.opening(CardId.random())).change());
+        ChangeId change = house.write(session -> author.sign(session, List.of(Village.opening(CardId.random())), true)
+                .get(0)
+                .change());
         return house.write(session ->
                 new Proposals(session).find(change).orElseThrow().header().deadline());
     }
@@ -130,6 +133,7 @@ class DeadlineReviewTest {
                 header.content(),
                 header.policy(),
                 deadline,
-                header.nonce());
+                header.nonce(),
+                Additions.NONE);
     }
 }

@@ -128,7 +128,7 @@ class LostOutcomesTest {
 
     private Reviewer reviewer(House house) {
         RuleSettings settings = RuleSettings.defaults();
-        RuleBook rules = RuleBook.of(SharedRules.all(settings), settings);
+        RuleBook rules = RuleBook.of(settings, SharedRules.all(settings));
         return new Reviewer(house.self(), rules, new ParsedEntries(), lost, InstantSource.fixed(Village.NOW));
     }
 

@@ -4,6 +4,7 @@ import static health.countersign.member.Village.change;
 import static health.countersign.member.Village.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Answer;
 import health.countersign.domain.Answer.Refusal;
 import health.countersign.domain.CardId;
@@ -76,7 +77,8 @@ class PartiesReviewTest {
                 signed.content(),
                 signed.policy(),
                 signed.deadline(),
-                signed.nonce());
+                signed.nonce(),
+                Additions.NONE);
         Proposal proposal = new Proposal(header, author.keys().approval().sign(Proposal.signedBytes(header)));
         return new ProposalSubmitted(proposal, submitted.ciphertext(), submitted.wraps());
     }

@@ -5,6 +5,7 @@ import static health.countersign.member.Village.entry;
 import static health.countersign.member.Village.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Answer;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
@@ -241,7 +242,8 @@ class ReviewerTest {
                                 .policy()
                                 .text(),
                         header.deadline(),
-                        header.nonce()));
+                        header.nonce(),
+                        Additions.NONE));
 
         assertThat(codes(village.house("insurer").take(forged))).contains("author-not-entitled");
     }
@@ -280,7 +282,8 @@ class ReviewerTest {
                 header.content(),
                 header.policy(),
                 header.deadline(),
-                header.nonce());
+                header.nonce(),
+                Additions.NONE);
     }
 
     private static Basis basis(Answer answer) {

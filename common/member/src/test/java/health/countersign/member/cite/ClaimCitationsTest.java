@@ -68,7 +68,7 @@ class ClaimCitationsTest {
     private List<Citation> complete(String organization, Submission claim) throws Exception {
         House house = village.house(organization);
         StoreExecutor work = new StoreExecutor(vertx, organization, house.database());
-        return ClaimCitations.none(house.self(), work)
+        return ClaimCitations.of(vertx, house.self(), work, Optional.empty(), "")
                 .complete(claim, Optional.empty())
                 .await(1, TimeUnit.MINUTES)
                 .citations();

@@ -1,5 +1,6 @@
 package health.countersign.member.content;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ConsortiumVersion;
@@ -63,6 +64,7 @@ final class Samples {
                 new ContentReference(Digest.of(new byte[0]), KeyId.of(new byte[32])),
                 "any(role:medical)",
                 Instant.ofEpochMilli(1_767_225_600_000L),
-                new Nonce(nonce));
+                new Nonce(nonce),
+                Additions.NONE);
     }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import health.countersign.domain.CardId;
 import health.countersign.member.Village;
 import health.countersign.member.content.Content;
-import health.countersign.member.fhir.response.FhirAnswer;
 import health.countersign.member.fhir.search.FhirReader;
 import health.countersign.member.fhir.search.Gap;
 import health.countersign.member.fhir.search.Horizon;
@@ -90,7 +89,7 @@ class ChainsTest {
     }
 
     private static List<String> ids(FhirReader.Page page) {
-        return FhirJson.read(FhirAnswer.bytes(page.bundle()))
+        return FhirJson.read(FhirJson.bytes(page.bundle()))
                 .path("entry")
                 .valueStream()
                 .filter(entry -> entry.at("/search/mode").asText().equals("match"))

@@ -14,7 +14,6 @@ import health.countersign.member.fhir.plan.BundleRequest;
 import health.countersign.member.fhir.plan.BundleRequest.Sender;
 import health.countersign.member.fhir.plan.Placement;
 import health.countersign.member.fhir.plan.ResourceWrite;
-import health.countersign.member.fhir.response.FhirAnswer;
 import health.countersign.member.fhir.response.Renderer;
 import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.review.resource.SectionTable;
@@ -111,7 +110,7 @@ public final class Feed implements AutoCloseable {
                 .put("type", "batch")
                 .putArray("entry")
                 .addAll(entries);
-        return plan(BundleRequest.read(sender, FhirAnswer.bytes(batch)));
+        return plan(BundleRequest.read(sender, FhirJson.bytes(batch)));
     }
 
     BundlePlan plan(BundleRequest bundle) {

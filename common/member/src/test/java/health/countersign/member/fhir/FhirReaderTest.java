@@ -10,13 +10,13 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.Village;
 import health.countersign.member.content.Content;
-import health.countersign.member.fhir.response.FhirAnswer;
 import health.countersign.member.fhir.response.Rendered;
 import health.countersign.member.fhir.search.FhirReader;
 import health.countersign.member.fhir.search.Horizon;
 import health.countersign.member.fhir.search.PageRequest;
 import health.countersign.member.fhir.search.SearchQuery;
 import health.countersign.member.identity.MemberIdentity;
+import health.countersign.member.review.resource.FhirJson;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.ProblemException;
@@ -124,7 +124,7 @@ class FhirReaderTest {
 
     private static JsonNode parsed(JsonNode raw) {
         try {
-            return JSON.readTree(FhirAnswer.bytes(raw));
+            return JSON.readTree(FhirJson.bytes(raw));
         } catch (java.io.IOException e) {
             throw new IllegalStateException(e);
         }

@@ -11,6 +11,7 @@ import health.countersign.member.Village;
 import health.countersign.member.content.Content;
 import health.countersign.member.fhir.person.SignedReferences;
 import health.countersign.member.fhir.person.SignedReferences.Target;
+import health.countersign.member.fhir.response.Renderer;
 import health.countersign.member.fhir.search.FhirReader;
 import health.countersign.member.fhir.search.SearchQuery;
 import health.countersign.member.review.resource.FhirJson;
@@ -105,8 +106,9 @@ public class SignedReferencesTest {
     private JsonNode rendered(String organization, String type, String id) {
         Resource known = read(organization, resources -> resources.onCard(child, Optional.of(type), id))
                 .orElseThrow();
-        return FhirJson.read(
-                ask(organization, reader -> reader.render(known)).json().getBytes(StandardCharsets.UTF_8));
+        return FhirJson.read(read(organization, resources -> new Renderer(resources).render(known))
+                .json()
+                .getBytes(StandardCharsets.UTF_8));
     }
 
     @ParameterizedTest

@@ -2,8 +2,8 @@ package health.countersign.member.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.member.http.MemberApi.Dependencies;
 import health.countersign.member.http.MemberApi.SubmissionPipeline;
+import health.countersign.member.identity.MemberIdentity;
 import health.countersign.platform.http.ApiRoutes;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
@@ -16,21 +16,17 @@ class ApiDocumentTest {
     @Test
     void theDocumentHasEveryRouteAndNoOther(Vertx vertx) {
         Router router = Router.router(vertx);
-        MemberApi api = new MemberApi(new Dependencies(
-                null,
-                null,
-                new SubmissionPipeline(null, null),
-                new MemberApi.Elsewhere(null, null),
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null));
+        MemberApi api = api(null);
         api.mountOpen(router);
         api.mount(router);
 
         assertThat(ApiRoutes.documented(MemberApi.document())).isEqualTo(ApiRoutes.mounted(router));
+    }
+
+    /** With enough to mount its routes. */
+    static MemberApi api(MemberIdentity self) {
+        SubmissionPipeline way = new SubmissionPipeline(null, null);
+        return new MemberApi(
+                self, null, way, new MemberApi.Elsewhere(null, null), null, null, null, null, null, null, null, null);
     }
 }

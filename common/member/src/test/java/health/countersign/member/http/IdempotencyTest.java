@@ -76,7 +76,7 @@ class IdempotencyTest {
     private Future<Answer> submit(StoreExecutor work, Idempotency.Keeper keeper) {
         int number = submitted.incrementAndGet();
         if (number == 1) {
-            return Future.failedFuture(Problems.unavailable("not yet").exception());
+            return Future.failedFuture(Problems.unavailable("not yet"));
         }
         Answer answer = Answer.json(202, new JsonObject().put("number", number).toBuffer())
                 .with("location", "/v1/proposals/" + number);

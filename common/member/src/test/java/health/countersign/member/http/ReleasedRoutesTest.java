@@ -4,7 +4,6 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.fhir.FhirApi;
 import health.countersign.member.fhir.FhirSettings;
-import health.countersign.member.http.MemberApi.SubmissionPipeline;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.Agreement;
 import health.countersign.member.keys.ConsortiumFounding;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(VertxExtension.class)
 class ReleasedRoutesTest {
-    private static final SubmissionPipeline WAY = new SubmissionPipeline(null, null);
 
     @TempDir
     private Path directory;
@@ -31,12 +29,9 @@ class ReleasedRoutesTest {
     @Test
     void everyRouteOfReleasedVersionsIsStillThere(Vertx vertx) throws Exception {
         Router router = Router.router(vertx);
-        new MemberApi(new MemberApi.Dependencies(
-                        null, null, WAY, new MemberApi.Elsewhere(null, null), null, null, null, null, null, null, null))
-                .mount(router);
-        FhirApi fhir = new FhirApi(
-                new FhirApi.Dependencies(hospital(), null, WAY, null, null, null, null),
-                Settings.of(FhirSettings.class, Map.of()));
+        MemberApi api = ApiDocumentTest.api(hospital());
+        api.mount(router);
+        FhirApi fhir = new FhirApi(api, Settings.of(FhirSettings.class, Map.of()));
         fhir.mountOpen(router, Optional.empty());
         fhir.mount(router);
 

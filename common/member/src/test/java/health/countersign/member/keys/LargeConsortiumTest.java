@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -90,7 +91,7 @@ class LargeConsortiumTest {
     void thirtyTwoAndThoseWhoSaySoHaveNoPartners() {
         assertThat(document(usual(32)).partners()).isEmpty();
         assertThat(usual(32).sealPolicy().text()).startsWith("17 of (");
-        assertThat(document(usual(33).withPartners(Map.of())).partners()).isEmpty();
+        assertThat(document(with(usual(33), Map.of())).partners()).isEmpty();
     }
 
     @Test
@@ -105,8 +106,7 @@ class LargeConsortiumTest {
                     Map<OrganizationId, List<OrganizationId>> lists =
                             new HashMap<>(trial.partners().orElseThrow());
                     lists.put(FIRST, partners);
-                    assertThatThrownBy(() -> document(trial.withPartners(lists)))
-                            .hasMessageContaining(words);
+                    assertThatThrownBy(() -> document(with(trial, lists))).hasMessageContaining(words);
                 });
     }
 
@@ -208,5 +208,10 @@ class LargeConsortiumTest {
 
     private static List<OrganizationId> ids(String... ids) {
         return Stream.of(ids).map(OrganizationId::new).toList();
+    }
+
+    private static Agreement with(Agreement a, Map<OrganizationId, List<OrganizationId>> partners) {
+        return new Agreement(
+                a.id(), a.founders(), a.sections(), a.sealPolicy(), a.lanes(), a.ledger(), Optional.of(partners));
     }
 }

@@ -5,6 +5,7 @@ import static health.countersign.member.Village.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Answer;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -323,7 +324,8 @@ class EntitledReadersTest {
                 new ContentReference(nothing.digest(), start.keys().sectionKeyId()),
                 "any(role:medical)",
                 Village.NOW.plusSeconds(60),
-                Nonce.of(new byte[16]));
+                Nonce.of(new byte[16]),
+                Additions.NONE);
         return new ProposalSubmitted(
                 new Proposal(header, former.keys().approval().sign(Proposal.signedBytes(header))),
                 nothing,

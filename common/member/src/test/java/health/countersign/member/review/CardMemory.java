@@ -24,7 +24,7 @@ public final class CardMemory implements CardState {
 
     /** Puts what a change made in place of earlier versions; entries of sections that are not read are left out. */
     public void apply(ChangeId change, Collection<CardEntry> entries) {
-        entries.stream().map(entry -> entry.at(change)).forEach(this::put);
+        entries.stream().map(entry -> at(entry, change)).forEach(this::put);
     }
 
     /** Puts one version of an entry in place of an earlier one. */
@@ -59,5 +59,10 @@ public final class CardMemory implements CardState {
     @Override
     public Stream<CardEntry> entries(String type) {
         return byType.getOrDefault(type, Map.of()).values().stream();
+    }
+
+    /** The same entry as this change made it. */
+    static CardEntry at(CardEntry entry, ChangeId change) {
+        return new CardEntry(entry.type(), entry.id(), entry.resource(), entry.section(), Optional.of(change));
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Whatever a resource holds, the rules give an answer, and soon. */
 class HostileResourceTest {
     private static final RuleSettings SETTINGS = RuleSettings.defaults();
-    private static final RuleBook BOOK = RuleBook.of(SharedRules.all(SETTINGS), SETTINGS);
+    private static final RuleBook BOOK = RuleBook.of(SETTINGS, SharedRules.all(SETTINGS));
     private static final int ROUNDS = 40;
 
     @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What the examples alone do not show: the legitimate neighbors of an attack, and reviewers that see less. */
 class MoreReviewTest {
     private static final RuleSettings SETTINGS = RuleSettings.defaults();
-    private static final RuleBook BOOK = RuleBook.of(SharedRules.all(SETTINGS), SETTINGS);
+    private static final RuleBook BOOK = RuleBook.of(SETTINGS, SharedRules.all(SETTINGS));
 
     @Test
     void whoMayNotReadCareRefusesAClaimForCareThatNeverHappened() {

@@ -17,7 +17,7 @@ class RuleBookTest {
     @Test
     void aSettingTurnsARefusalIntoARemark() {
         RuleSettings settings = RuleSettings.of(Map.of("severity.care-uncited", "remark"));
-        RuleBook book = RuleBook.of(SharedRules.all(settings), settings);
+        RuleBook book = RuleBook.of(settings, SharedRules.all(settings));
 
         ReviewVerdict verdict = Scene.of(RealPatient.claim()).uncited().ask(book);
 
@@ -29,7 +29,7 @@ class RuleBookTest {
     void aSeverityForAnUnknownRuleIsAnError() {
         RuleSettings settings = RuleSettings.of(Map.of("severity.no-such-rule", "refuse"));
 
-        assertThatThrownBy(() -> RuleBook.of(SharedRules.all(settings), settings))
+        assertThatThrownBy(() -> RuleBook.of(settings, SharedRules.all(settings)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("no-such-rule");
     }
@@ -58,7 +58,7 @@ class RuleBookTest {
 
     @Test
     void theCatalogueSaysForEveryCodeWhatItMeans() {
-        RuleBook book = RuleBook.of(SharedRules.all(RuleSettings.defaults()), RuleSettings.defaults());
+        RuleBook book = RuleBook.of(RuleSettings.defaults(), SharedRules.all(RuleSettings.defaults()));
 
         assertThat(book.catalogue()).containsKeys("entry-malformed", "billed-twice");
         assertThat(book.catalogue().values())
@@ -69,7 +69,7 @@ class RuleBookTest {
 
     @Test
     void aChangeWithoutShapeIsNotAskedFurther() {
-        RuleBook book = RuleBook.of(SharedRules.all(RuleSettings.defaults()), RuleSettings.defaults());
+        RuleBook book = RuleBook.of(RuleSettings.defaults(), SharedRules.all(RuleSettings.defaults()));
         Scene scene = Scene.of(RealPatient.the("Observation", observation -> true))
                 .set("/resourceType", "Basic")
                 .set("/subject/reference", "urn:uuid:nobody");

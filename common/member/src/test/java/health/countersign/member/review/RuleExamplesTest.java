@@ -64,7 +64,7 @@ class RuleExamplesTest {
 
     @Test
     void everyRealEntryPassesEveryRule() {
-        RuleBook book = RuleBook.of(SharedRules.all(SETTINGS), SETTINGS);
+        RuleBook book = RuleBook.of(SETTINGS, SharedRules.all(SETTINGS));
 
         for (ObjectNode resource : RealPatient.resources()) {
             assertThat(Scene.of(resource).ask(book).refusals()).isEmpty();

@@ -91,14 +91,14 @@ final class Scene {
     /** Puts an entry on the card, in place of what it holds under the same name. */
     Scene onCard(ObjectNode other) {
         CardEntry entry = entry(other);
-        card.put(entry.at(RealPatient.change(entry.name())));
+        card.put(CardMemory.at(entry, RealPatient.change(entry.name())));
         return this;
     }
 
     /** Puts an entry on the card as a later change made it. */
     Scene correctedOnCard(ObjectNode other) {
         CardEntry entry = entry(other);
-        card.put(entry.at(RealPatient.change("a later version of " + entry.name())));
+        card.put(CardMemory.at(entry, RealPatient.change("a later version of " + entry.name())));
         return this;
     }
 

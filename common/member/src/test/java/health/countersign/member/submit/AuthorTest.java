@@ -125,7 +125,8 @@ class AuthorTest {
                 List.of(),
                 Map.of(),
                 Set.of(),
-                Duration.ofHours(1));
+                Duration.ofHours(1),
+                Optional.empty());
 
         assertThat(problem(() -> hospital.sign(lonely))).isEqualTo("policy-unsatisfiable");
     }
@@ -235,7 +236,8 @@ class AuthorTest {
                 List.of(),
                 bases,
                 Set.of(),
-                Duration.ofHours(1));
+                Duration.ofHours(1),
+                Optional.empty());
     }
 
     private Header header(Submission submission) {

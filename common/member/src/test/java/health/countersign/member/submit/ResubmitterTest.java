@@ -254,7 +254,8 @@ class ResubmitterTest {
                 List.of(),
                 Map.of("Observation/o1", Optional.of(base)),
                 Set.of(),
-                unseen.deadline());
+                unseen.deadline(),
+                Optional.empty());
     }
 
     private Proposal standing(String status) {

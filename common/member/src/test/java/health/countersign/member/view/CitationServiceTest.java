@@ -79,7 +79,8 @@ class CitationServiceTest {
     }
 
     private <T> T ask(Function<CitationService, T> question) {
-        return hospital.write(session -> question.apply(new CitationService(hospital.self(), session)));
+        return hospital.write(
+                session -> question.apply(new CitationService(hospital.self(), session, new CitedContents())));
     }
 
     private static String problem(Runnable question) {

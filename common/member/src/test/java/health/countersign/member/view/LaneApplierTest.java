@@ -65,11 +65,12 @@ class LaneApplierTest {
             new Lanes(session).begin(lane, new Head(genesis, 0, 0));
             return null;
         });
-        ChangeWaiters here = new ChangeWaiters(vertx);
+        ChangeWaiters here = new ChangeWaiters(vertx, () -> Future.succeededFuture(List.of()));
         Future<Void> waiting = here.next(opening.id(), FOR_EVER);
         Transaction tx = transaction(opening, lane, genesis);
 
-        await(replica(new ChangeWaiters(vertx), lane).apply(tx, 1));
+        await(replica(new ChangeWaiters(vertx, () -> Future.succeededFuture(List.of())), lane)
+                .apply(tx, 1));
         await(replica(here, lane).apply(tx, 1));
 
         await(waiting);

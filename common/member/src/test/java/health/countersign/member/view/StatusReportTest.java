@@ -40,7 +40,9 @@ class StatusReportTest {
     private static Map<String, Instant> members(House house, int seconds, String time) {
         ProposalReport proposals = new ProposalReport(house.self(), new FindingTexts(Map.of()));
         Map<String, Instant> times = new HashMap<>();
-        house.write(session -> new StatusReport(house.self(), proposals, session).at(Village.NOW.plusSeconds(seconds)))
+        house.write(session -> new StatusReport(
+                                house.self(), proposals, session, house.self().epoch())
+                        .at(Village.NOW.plusSeconds(seconds)))
                 .get("members")
                 .forEach(member -> Optional.ofNullable(member.get(time))
                         .ifPresent(at -> times.put(member.get("id").asText(), Instant.ofEpochMilli(at.asLong()))));

@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
@@ -81,18 +80,6 @@ public record AccessPlan(List<Grant> grants, String application) {
             case NOTIFICATION -> EnumSet.noneOf(Topic.class);
             case OPERATOR, BROKER -> EnumSet.allOf(Topic.class);
         };
-    }
-
-    /** The list for people: principal, kind, name (a star ends one that is a beginning), operations. */
-    public List<List<String>> rows() {
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("principal", "kind", "name", "may"));
-        grants.forEach(grant -> rows.add(List.of(
-                grant.principal().toString(),
-                grant.resource().resourceType().name(),
-                grant.resource().name() + (grant.resource().patternType() == PatternType.PREFIXED ? "*" : ""),
-                grant.operationNames())));
-        return rows;
     }
 
     /** As Kafka takes them. */

@@ -2,7 +2,6 @@ package health.countersign.platform.access;
 
 import java.util.Comparator;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -36,10 +35,5 @@ public record Grant(Principal principal, ResourcePattern resource, Set<AclOperat
                 .map(operation -> new AclBinding(
                         resource, new AccessControlEntry(principal.kafka(), "*", operation, AclPermissionType.ALLOW)))
                 .collect(Collectors.toSet());
-    }
-
-    /** Operations in Kafka's order, with blanks. */
-    String operationNames() {
-        return new TreeSet<>(operations).stream().map(AclOperation::name).collect(Collectors.joining(" "));
     }
 }

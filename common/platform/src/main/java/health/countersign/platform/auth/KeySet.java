@@ -61,10 +61,6 @@ final class KeySet {
         this.grace = grace;
     }
 
-    String place() {
-        return place;
-    }
-
     /** Whether they have been read at least once. */
     synchronized boolean isKnown() {
         return !keys.isEmpty();

@@ -1,5 +1,6 @@
 package health.countersign.platform.http;
 
+import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.TokenException;
@@ -9,22 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Lets requests pass whose {@code Authorization: Bearer} token is valid, and knows their caller from then on. */
-public final class Bearer implements Handler<RoutingContext> {
+public record Bearer(Authenticator authenticator) implements Handler<RoutingContext> {
     private static final String KEY = Bearer.class.getName();
     private static final String SCHEME = "Bearer ";
     private static final Logger LOG = LoggerFactory.getLogger(Bearer.class);
-
-    private final Authenticator authenticator;
-
-    public Bearer(Authenticator authenticator) {
-        this.authenticator = authenticator;
-    }
 
     /** The caller of a request that came through this handler. */
     public static Caller caller(RoutingContext context) {
         Caller caller = context.get(KEY);
         if (caller == null) {
-            throw Problems.unauthenticated().exception();
+            throw Problems.unauthenticated();
         }
         return caller;
     }
@@ -33,7 +28,7 @@ public final class Bearer implements Handler<RoutingContext> {
     public static Caller caller(RoutingContext context, String scope) {
         Caller caller = caller(context);
         if (!caller.may(scope)) {
-            throw Problems.forbidden("The token lacks the scope " + scope + ".").exception();
+            throw Problems.forbidden("The token lacks the scope " + scope + ".");
         }
         return caller;
     }
@@ -42,7 +37,7 @@ public final class Bearer implements Handler<RoutingContext> {
     public void handle(RoutingContext context) {
         String header = context.request().getHeader("authorization");
         if (header == null || !header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
-            context.fail(Problems.unauthenticated().exception());
+            context.fail(Problems.unauthenticated());
             return;
         }
         authenticator
@@ -57,11 +52,11 @@ public final class Bearer implements Handler<RoutingContext> {
                             .addKeyValue("traceId", Trace.of(context))
                             .addKeyValue("reason", reason)
                             .log("rejected a token");
-                    context.fail(problem(reason).exception());
+                    context.fail(problem(reason));
                 });
     }
 
-    private static Problem problem(Object reason) {
+    private static ProblemException problem(Object reason) {
         if (reason == TokenException.Reason.ID_TOKEN) {
             return Problems.unauthenticated(
                     "This is no access token, but an ID token or the like. Ask the identity provider for an access"
@@ -74,5 +69,17 @@ public final class Bearer implements Handler<RoutingContext> {
         return reason == TokenException.Reason.LEFT
                 ? Problems.forbidden("The token's organization has left the consortium.")
                 : Problems.unauthenticated();
+    }
+
+    /** The same where only callers of this organization itself are served. */
+    public static Caller own(RoutingContext context, String scope, OrganizationId self) {
+        return own(caller(context, scope), self);
+    }
+
+    public static Caller own(Caller caller, OrganizationId self) {
+        if (!caller.organization().equals(self)) {
+            throw Problems.forbidden("Only callers of " + self + " may use this service.");
+        }
+        return caller;
     }
 }

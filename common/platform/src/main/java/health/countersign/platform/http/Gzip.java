@@ -84,12 +84,8 @@ public final class Gzip {
             return () -> sent;
         }
         if (!NAMES.contains(encoding(context.request()))) {
-            throw Problem.of(
-                            415,
-                            "compressed",
-                            "Compressed",
-                            "Send the body with Content-Encoding gzip, or uncompressed.")
-                    .exception();
+            throw new ProblemException(
+                    415, "compressed", "Compressed", "Send the body with Content-Encoding gzip, or uncompressed.");
         }
         int limit = HttpApi.bodyLimit(context);
         return () -> sent.length == 0 ? sent : inflated(sent, limit);
@@ -99,13 +95,11 @@ public final class Gzip {
         try (InputStream in = new Members(packed)) {
             byte[] plain = in.readNBytes(limit);
             if (in.read() >= 0) {
-                throw Problems.bodyTooLarge("The decompressed request body", limit)
-                        .exception();
+                throw Problems.bodyTooLarge("The decompressed request body", limit);
             }
             return plain;
         } catch (IOException damaged) {
-            throw Problems.malformed("Content-Encoding says gzip, but the body is no gzip, or is damaged.")
-                    .exception();
+            throw Problems.malformed("Content-Encoding says gzip, but the body is no gzip, or is damaged.");
         }
     }
 

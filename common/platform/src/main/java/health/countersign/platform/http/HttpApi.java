@@ -237,7 +237,8 @@ public final class HttpApi {
     /** Vert.x does not say which of its limits a body has hit. */
     private static Optional<Problem> limit(RoutingContext context) {
         if (context.failure() == null && context.statusCode() == 413) {
-            return Optional.of(Problems.bodyTooLarge("The request body", bodyLimit(context)));
+            return Optional.of(Problems.bodyTooLarge("The request body", bodyLimit(context))
+                    .problem());
         }
         String type = Objects.requireNonNullElse(context.request().getHeader("content-type"), "");
         boolean form = context.statusCode() == 400
@@ -245,8 +246,9 @@ public final class HttpApi {
                 && type.toLowerCase(Locale.ROOT).startsWith("application/x-www-form-urlencoded");
         return form && context.failure() != null
                 ? Optional.of(Problems.malformed(
-                        "The form is malformed, or beyond the limits of %d fields and %d bytes for each."
-                                .formatted(MAX_FORM_FIELDS, MAX_HEAD_BYTES)))
+                                "The form is malformed, or beyond the limits of %d fields and %d bytes for each."
+                                        .formatted(MAX_FORM_FIELDS, MAX_HEAD_BYTES))
+                        .problem())
                 : Optional.empty();
     }
 

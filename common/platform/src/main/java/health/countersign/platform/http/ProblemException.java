@@ -9,6 +9,16 @@ public final class ProblemException extends RuntimeException {
         this.problem = problem;
     }
 
+    /** One that does not go away by itself. */
+    public ProblemException(int status, String code, String title, String detail) {
+        this(Problem.of(status, code, title, detail));
+    }
+
+    /** The same request may succeed later. */
+    public ProblemException retry() {
+        return problem.retry().exception();
+    }
+
     public Problem problem() {
         return problem;
     }

@@ -13,39 +13,39 @@ import java.util.List;
 public final class Problems {
     private Problems() {}
 
-    public static Problem malformed(String detail) {
-        return Problem.of(400, "malformed", "Malformed request", detail);
+    public static ProblemException malformed(String detail) {
+        return new ProblemException(400, "malformed", "Malformed request", detail);
     }
 
-    public static Problem unauthenticated() {
+    public static ProblemException unauthenticated() {
         return unauthenticated("Send a valid bearer token in the Authorization header.");
     }
 
-    static Problem unauthenticated(String detail) {
-        return Problem.of(401, "unauthenticated", "Authentication required", detail);
+    static ProblemException unauthenticated(String detail) {
+        return new ProblemException(401, "unauthenticated", "Authentication required", detail);
     }
 
-    public static Problem forbidden(String detail) {
-        return Problem.of(403, "forbidden", "Forbidden", detail);
+    public static ProblemException forbidden(String detail) {
+        return new ProblemException(403, "forbidden", "Forbidden", detail);
     }
 
     /** Also for what exists and is not the caller's to know of. */
-    public static Problem notFound() {
-        return Problem.of(
+    public static ProblemException notFound() {
+        return new ProblemException(
                 404, "not-found", "Not found", "The resource does not exist, or you are not allowed to see it.");
     }
 
-    public static Problem tooLarge(String detail) {
-        return Problem.of(413, "too-large", "Request too large", detail);
+    public static ProblemException tooLarge(String detail) {
+        return new ProblemException(413, "too-large", "Request too large", detail);
     }
 
     /** @param what such as "The request body" */
-    static Problem bodyTooLarge(String what, int limit) {
+    static ProblemException bodyTooLarge(String what, int limit) {
         return tooLarge("%s is longer than the limit of %d bytes (setting http.body-limit).".formatted(what, limit));
     }
 
-    public static Problem unavailable(String detail) {
-        return Problem.of(503, "unavailable", "Service unavailable", detail).retry();
+    public static ProblemException unavailable(String detail) {
+        return new ProblemException(503, "unavailable", "Service unavailable", detail).retry();
     }
 
     static Problem internal() {
@@ -55,8 +55,12 @@ public final class Problems {
 
     /** What a failure means to the caller. */
     public static Problem of(Throwable failure, int status) {
+        return meaning(failure, status).problem();
+    }
+
+    private static ProblemException meaning(Throwable failure, int status) {
         if (failure instanceof ProblemException expected) {
-            return expected.problem();
+            return expected;
         }
         if (failure instanceof MalformedJsonException malformed) {
             return malformed.reason() == MalformedJsonException.Reason.TOO_LONG
@@ -66,7 +70,9 @@ public final class Problems {
         }
         if (failure instanceof MalformedException malformed) {
             return malformed("The request body does not match the schema. See 'violations' for the field.")
-                    .with(List.of(new RequestViolation(malformed.pointer(), "shape")));
+                    .problem()
+                    .with(List.of(new RequestViolation(malformed.pointer(), "shape")))
+                    .exception();
         }
         if (failure instanceof RecordTooLargeException large) {
             return tooLarge(
@@ -84,41 +90,43 @@ public final class Problems {
         return of(failure instanceof HttpException http ? http.getStatusCode() : status);
     }
 
-    private static Problem of(int status) {
+    private static ProblemException of(int status) {
         return switch (status) {
             case 400 -> malformed("The request line, a header or a parameter is malformed.");
             case 401 -> unauthenticated();
             case 403 -> forbidden("You are not allowed to do this.");
             case 404 -> notFound();
             case 405 ->
-                Problem.of(
+                new ProblemException(
                         405,
                         "method-not-allowed",
                         "Method not allowed",
                         "The Allow header lists the supported methods.");
             case 406 ->
-                Problem.of(406, "not-acceptable", "Not acceptable", "No media type in the Accept header is available.");
+                new ProblemException(
+                        406, "not-acceptable", "Not acceptable", "No media type in the Accept header is available.");
             case 408 ->
-                Problem.of(408, "too-slow", "Request timeout", "The request was not received in time.")
+                new ProblemException(408, "too-slow", "Request timeout", "The request was not received in time.")
                         .retry();
             case 413 -> tooLarge("The request body is too large.");
             case 414, 431 ->
-                Problem.of(
+                new ProblemException(
                         status,
                         "too-large",
                         "Request too large",
                         "The request line, or all headers together, are longer than the limit of "
                                 + HttpApi.MAX_HEAD_BYTES + " bytes.");
-            case 415 -> Problem.of(415, "unsupported-media-type", "Unsupported media type", "Send application/json.");
+            case 415 ->
+                new ProblemException(415, "unsupported-media-type", "Unsupported media type", "Send application/json.");
             case 503 -> unavailable("Try again later.");
             case 504 ->
-                Problem.of(
+                new ProblemException(
                                 504,
                                 "timeout",
                                 "Timeout",
                                 "The request may have been carried out. Check before you repeat it.")
                         .retry();
-            default -> internal();
+            default -> internal().exception();
         };
     }
 }

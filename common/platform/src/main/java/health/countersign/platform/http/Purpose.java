@@ -29,8 +29,7 @@ public final class Purpose {
             return Optional.empty();
         }
         if (purpose.length() > LONGEST || purpose.chars().anyMatch(Character::isISOControl)) {
-            throw Problems.malformed("X-Purpose-Of-Use must have at most %d characters.".formatted(LONGEST))
-                    .exception();
+            throw Problems.malformed("X-Purpose-Of-Use must have at most %d characters.".formatted(LONGEST));
         }
         return Optional.of(purpose.strip());
     }

@@ -52,7 +52,7 @@ public final class WebPage {
     /** Sends the file with this name, {@code index.html} if it is empty; 404 if there is none. */
     public void send(RoutingContext context, String name) {
         Optional.ofNullable(files.get(name.isEmpty() ? START : name))
-                .orElseThrow(() -> Problems.notFound().exception())
+                .orElseThrow(Problems::notFound)
                 .send(context);
     }
 }

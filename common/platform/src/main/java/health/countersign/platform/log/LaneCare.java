@@ -11,18 +11,8 @@ import org.slf4j.LoggerFactory;
  * What happens to records that fail. A group sends poison to {@link Topic#DEAD_LETTERS} as a {@link DeadLetter}; a
  * lone reader steps over it, as the groups have parked it. Bytes are never logged.
  */
-final class LaneCare {
+record LaneCare(String reader, LogMetrics metrics, Optional<EventLog> deadLetters) {
     private static final Logger LOG = LoggerFactory.getLogger(LaneCare.class);
-
-    private final String reader;
-    private final LogMetrics metrics;
-    private final Optional<EventLog> deadLetters;
-
-    LaneCare(String reader, LogMetrics metrics, Optional<EventLog> deadLetters) {
-        this.reader = reader;
-        this.metrics = metrics;
-        this.deadLetters = deadLetters;
-    }
 
     Future<Void> park(Fetched record, String reason) {
         Position position = record.position();

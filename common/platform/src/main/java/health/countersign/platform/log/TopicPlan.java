@@ -1,6 +1,5 @@
 package health.countersign.platform.log;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -47,30 +46,6 @@ public record TopicPlan(Topic topic, int partitions, Optional<Integer> copies, M
         config.put("retention.ms", bounded ? String.valueOf(settings.retention().toMillis()) : "-1");
         settings.confirming().ifPresent(count -> config.put(CONFIRM, String.valueOf(count)));
         return new TopicPlan(topic, lanes, copies, config);
-    }
-
-    /** The list for people: topic, partitions, copies, how many confirm, cleanup, retention, largest record. */
-    public static List<List<String>> rows(List<TopicPlan> plan) {
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("topic", "partitions", "copies", "confirm", "cleanup", "kept", "max bytes"));
-        plan.forEach(topic -> rows.add(topic.row()));
-        return rows;
-    }
-
-    private List<String> row() {
-        String retention = config.get("retention.ms");
-        return List.of(
-                topic.wire(),
-                String.valueOf(partitions),
-                copies.map(String::valueOf).orElse("brokers'"),
-                config.getOrDefault(CONFIRM, "brokers'"),
-                config.get("cleanup.policy"),
-                retention.equals("-1") ? "for ever" : days(Long.parseLong(retention)),
-                config.get("max.message.bytes"));
-    }
-
-    private static String days(long millis) {
-        return Duration.ofMillis(millis).toDays() + " days";
     }
 
     /**

@@ -196,14 +196,6 @@ class AccessPlanTest {
         assertThat(difference.missing()).isEqualTo(PLAN.bindings());
     }
 
-    @Test
-    void aRowForPeopleNamesWhoMayDoWhatWithWhat() {
-        assertThat(PLAN.rows())
-                .contains(List.of(
-                        "hospital-b.member", "TOPIC", "countersign.seals.v1", "WRITE DESCRIBE DESCRIBE_CONFIGS"))
-                .contains(List.of("hospital-b.member", "GROUP", "countersign.hospital-b.*", "READ DESCRIBE"));
-    }
-
     private static AccessPlan plan(String... organizations) {
         return AccessPlan.of(
                 Stream.of(organizations).flatMap(AccessPlan::ofOrganization).toList(), "countersign-validator");

@@ -84,7 +84,8 @@ class KeySetTest {
                 response.setStatusCode(302).putHeader("location", "/elsewhere").end()));
 
         assertThatThrownBy(() -> TokenFixture.await(keys.read()))
-                .hasRootCauseMessage("no keys at " + keys.place() + ": HTTP status 302");
+                .rootCause()
+                .hasMessageMatching("no keys at http.*: HTTP status 302");
     }
 
     @Test

@@ -46,7 +46,8 @@ public final class SampleEpochs {
                         .toList(),
                 Map.of(Section.IDENTITY, new SectionTerms(roles, roles, PolicyText.parse("any(role:medical)"))),
                 PolicyText.parse("2 of (role:medical)"),
-                "embedded");
+                "embedded",
+                Map.of());
     }
 
     private static Organization.Keys keys(String id) {

@@ -96,7 +96,7 @@ class EventCodecTest {
     }
 
     private static String vector(Event event) throws IOException {
-        String name = "/events/" + EventTree.type(event) + ".json";
+        String name = "/events/" + EventTree.of(event).get("type") + ".json";
         try (InputStream stream = EventCodecTest.class.getResourceAsStream(name)) {
             assertThat(stream).as(name).isNotNull();
             return new String(stream.readAllBytes(), UTF_8);

@@ -1,5 +1,6 @@
 package health.countersign.platform.log;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Answer;
 import health.countersign.domain.Answer.Approval;
@@ -135,7 +136,8 @@ final class SampleEvents {
                 List.of(clinic),
                 Map.of(Section.BILLING, new SectionTerms(Set.of(), Set.of(), PolicyText.parse("clinic"))),
                 PolicyText.parse("clinic"),
-                "embedded");
+                "embedded",
+                Map.of());
         return new Amendment(
                 next,
                 Optional.empty(),
@@ -159,7 +161,8 @@ final class SampleEvents {
                 new ContentReference(new Digest("22".repeat(32)), KEY),
                 "all(any(role:medical), any(role:billing, role:insurance))",
                 Instant.ofEpochMilli(1_767_225_600_000L),
-                new Nonce("44".repeat(16)));
+                new Nonce("44".repeat(16)),
+                Additions.NONE);
     }
 
     private static Wrap wrap() {

@@ -30,11 +30,17 @@ class TopicPlanTest {
     }
 
     @Test
-    void aRowForPeopleSaysHowLongRecordsAreKept() {
-        assertThat(TopicPlan.rows(PLAN))
-                .contains(List.of("countersign.proposals.v1", "8", "3", "2", "delete", "for ever", "1400000"))
-                .contains(List.of("countersign.seals.v1", "8", "3", "2", "delete", "30 days", "1400000"))
-                .contains(List.of("countersign.subscriptions.v1", "8", "3", "2", "compact", "for ever", "1400000"));
+    void proposalsAndSubscriptionsAreKeptForEverAndBatchSignaturesForThirtyDays() {
+        assertThat(PLAN)
+                .extracting(topic -> "%s %s %s"
+                        .formatted(
+                                topic.topic().wire(),
+                                topic.config().get("cleanup.policy"),
+                                topic.config().get("retention.ms")))
+                .contains(
+                        "countersign.proposals.v1 delete -1",
+                        "countersign.seals.v1 delete 2592000000",
+                        "countersign.subscriptions.v1 compact -1");
     }
 
     @Test

@@ -25,7 +25,7 @@ import org.apache.commons.io.function.Uncheck;
 import org.apache.kafka.common.TopicPartition;
 
 /** Takes something away from a world for good, and starts the programs again. Blocks. */
-public final class LossInjector {
+public record LossInjector(World world, Traffic traffic, Consumer<String> tell) {
     private static final Duration STOP = Duration.ofSeconds(40);
 
     /** Longer than Kafka tells what was deleted from the state of the validators. */
@@ -36,18 +36,6 @@ public final class LossInjector {
 
     /** For changes that wait until those who must sign them, too, go on. */
     private static final Duration QUORUM = Duration.ofSeconds(30);
-
-    private final World world;
-    private final Changelog changelog;
-    private final Traffic traffic;
-    private final Consumer<String> tell;
-
-    public LossInjector(World world, Traffic traffic, Consumer<String> tell) {
-        this.world = world;
-        this.changelog = new Changelog(world);
-        this.traffic = traffic;
-        this.tell = tell;
-    }
 
     /**
      * Does it; returns when all programs serve again.
@@ -76,14 +64,14 @@ public final class LossInjector {
         List<Running> others = new ArrayList<>(validators);
         others.remove(absent);
         List<Victim> secondSigners = secondSigners();
-        Map<TopicPartition, Long> before = changelog.end();
+        Map<TopicPartition, Long> before = new Changelog(world).end();
         Victim.all(secondSigners, Victim::pause);
         Instant deadline = WallClock.system().instant().plus(QUORUM);
-        changelog.awaitMention(before, traffic.begin(QUORUM));
+        new Changelog(world).awaitMention(before, traffic.begin(QUORUM));
         absent.process().process().terminate(STOP);
         Victim.all(secondSigners, Victim::resume);
         traffic.end();
-        changelog.forgetDeletions(before, traffic);
+        new Changelog(world).forgetDeletions(before, traffic);
         makeOld(directory(absent));
         world.vertx()
                 .timer(Math.max(
@@ -109,7 +97,7 @@ public final class LossInjector {
         List<Running> validators = world.programs().of(ProgramKind.VALIDATOR);
         validators.forEach(each -> each.process().process().kill());
         validators.forEach(each -> empty(directory(each)));
-        changelog.delete();
+        new Changelog(world).delete();
         validators.forEach(each -> each.process().restart());
     }
 

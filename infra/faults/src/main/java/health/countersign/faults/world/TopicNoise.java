@@ -19,7 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Appends to topics what nobody meant to say: records again, and junk. Blocks. */
-final class TopicNoise {
+record TopicNoise(Operator operator, int lanes) {
     private static final List<Topic> FLOW =
             List.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.SEALS, Topic.OUTCOMES);
     private static final int LAST = 200;
@@ -36,14 +36,6 @@ final class TopicNoise {
             "{\"v\":9007199254740993.0,\"events\":NaN}".getBytes(StandardCharsets.UTF_8),
             "[".repeat(100_000).getBytes(StandardCharsets.UTF_8),
             ("{\"v\":1,\"events\":[{\"type\":\"" + "x".repeat(900_000) + "\"}]}").getBytes(StandardCharsets.UTF_8));
-
-    private final Operator operator;
-    private final int lanes;
-
-    TopicNoise(Operator operator, int lanes) {
-        this.operator = operator;
-        this.lanes = lanes;
-    }
 
     /** One piece of junk, chosen at random, in every lane of every topic. */
     void poison(Random random) {

@@ -1,5 +1,6 @@
 package health.countersign.app.attack;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Basis;
 import health.countersign.domain.Batch;
@@ -85,7 +86,8 @@ public final class Forge {
                 new ContentReference(ciphertext.digest(), like.content().key()),
                 document.terms(Section.MEDICAL).orElseThrow().policy().text(),
                 clock.instant().plus(Duration.ofMinutes(10)),
-                Nonce.of(Bytes.random(HALF_HASH).array()));
+                Nonce.of(Bytes.random(HALF_HASH).array()),
+                Additions.NONE);
         return new Proposal(header, approvalKey(author).sign(Proposal.signedBytes(header)));
     }
 

@@ -106,7 +106,7 @@ public final class SignIn {
                 .filter(each -> each.getKey().value().equals(context.pathParam("organization")))
                 .map(Map.Entry::getValue)
                 .findFirst()
-                .orElseThrow(() -> Problems.notFound().exception());
+                .orElseThrow(() -> Problems.notFound());
         if (!isSame(context.request().getParam("key"), proof("enter"))) {
             refuse(context);
             return;
@@ -138,10 +138,9 @@ public final class SignIn {
                         || (isPage(page, dashboard, "/") && isEntered(context, each.getKey())))
                 .map(Map.Entry::getKey)
                 .findFirst()
-                .orElseThrow(() -> Problems.malformed("'redirect_uri' is no page of this consortium.")
-                        .exception());
+                .orElseThrow(() -> Problems.malformed("'redirect_uri' is no page of this consortium."));
         if (!"S256".equals(context.request().getParam("code_challenge_method"))) {
-            throw Problems.malformed("'code_challenge_method' must be S256.").exception();
+            throw Problems.malformed("'code_challenge_method' must be S256.");
         }
         String code = proof("code " + System.nanoTime() + parameter(context, "code_challenge"));
         grants.put(code, new Grant(organization, page, parameter(context, "code_challenge")));
@@ -221,8 +220,7 @@ public final class SignIn {
 
     private static String parameter(RoutingContext context, String name) {
         return Optional.ofNullable(context.request().getParam(name))
-                .orElseThrow(() ->
-                        Problems.malformed("'%s' is missing.".formatted(name)).exception());
+                .orElseThrow(() -> Problems.malformed("'%s' is missing.".formatted(name)));
     }
 
     private static String form(RoutingContext context, String name) {

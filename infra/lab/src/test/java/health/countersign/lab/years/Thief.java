@@ -30,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,8 +65,10 @@ final class Thief {
         OutboxRecord parcel;
         try (Database view = Database.open(StoreSettings.sqlite(hideout.resolve("view/view.db"), Durability.PROCESS))) {
             Submission opening = opening();
-            Author author = new Author(self, new ParsedEntries(), WallClock.system());
-            parcel = view.write(session -> author.sign(session, opening)).join();
+            Author author = new Author(self, new ParsedEntries(), WallClock.system(), () -> Instant.EPOCH);
+            parcel = view.write(session ->
+                            author.sign(session, List.of(opening), true).get(0))
+                    .join();
         }
         Blocking.run(vertx -> {
             EventLog log = EventLog.open(vertx, settings.kafka(), new SimpleMeterRegistry());
@@ -93,6 +96,7 @@ final class Thief {
                 List.of(),
                 Map.of(),
                 Set.of(),
-                Duration.ofHours(1));
+                Duration.ofHours(1),
+                Optional.empty());
     }
 }

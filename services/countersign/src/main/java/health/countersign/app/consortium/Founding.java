@@ -17,16 +17,7 @@ import java.util.List;
 import org.apache.commons.io.file.PathUtils;
 
 /** Founds the consortium of a directory once; later starts find it there. */
-public final class Founding {
-    private final ConsortiumFiles files;
-    private final Ed25519 ed25519;
-    private final ConsortiumFounding founding;
-
-    public Founding(ConsortiumFiles files, Ed25519 ed25519) {
-        this.files = files;
-        this.ed25519 = ed25519;
-        this.founding = new ConsortiumFounding(files.directory(), ed25519);
-    }
+public record Founding(ConsortiumFiles files, Ed25519 ed25519) {
 
     /**
      * The consortium of the directory, founded if it is not there.
@@ -43,7 +34,7 @@ public final class Founding {
                 : founded(agreement);
         requireWhole(consortium);
         if (!Files.exists(files.genesis())) {
-            founding.writeGenesis(founding.genesis(consortium));
+            founding().writeGenesis(founding().genesis(consortium));
         }
         return consortium;
     }
@@ -55,7 +46,7 @@ public final class Founding {
      */
     public Consortium onChain(Consortium consortium, LedgerChain chain) throws IOException {
         if (consortium.chain().isEmpty()) {
-            return founding.onChain(consortium, chain);
+            return founding().onChain(consortium, chain);
         }
         if (!consortium.chain().get().equals(chain)) {
             throw CommandFailure.usage("the consortium has agreed on a different chain or different validators");
@@ -113,5 +104,9 @@ public final class Founding {
             throw CommandFailure.usage("the consortium in %s is there, but not all of its keys: put back %s"
                     .formatted(files.directory(), String.join(", ", missing)));
         }
+    }
+
+    private ConsortiumFounding founding() {
+        return new ConsortiumFounding(files.directory(), ed25519);
     }
 }

@@ -16,17 +16,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /** Puts the lanes' first transactions on a ledger; those that are there already stay as they are. */
-public final class LaneOpening {
+public record LaneOpening(Vertx vertx, Ledger ledger) {
     private static final long FIRST_PAUSE_MILLISECONDS = 20;
     private static final long LONGEST_PAUSE_MILLISECONDS = 1_000;
-
-    private final Vertx vertx;
-    private final Ledger ledger;
-
-    public LaneOpening(Vertx vertx, Ledger ledger) {
-        this.vertx = vertx;
-        this.ledger = ledger;
-    }
 
     /**
      * Opens them on a ledger with these nodes; blocks.

@@ -23,36 +23,21 @@ import java.util.Optional;
 /**
  * One organization's own folder: with it, and with nothing else of this machine, its programs can run anywhere. Paths
  * in its settings begin in the folder.
+ *
+ * @param index its place among the organizations of this machine, from 0
  */
-public final class OrganizationFolder {
+public record OrganizationFolder(
+        ConsortiumFiles files,
+        ConsortiumDocument document,
+        Organization organization,
+        int index,
+        ServiceTokenSettings calls,
+        Optional<URI> login) {
     private static final ObjectWriter YAML = YAMLMapper.builder()
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
             .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
             .build()
             .writer();
-
-    private final ConsortiumFiles files;
-    private final ConsortiumDocument document;
-    private final Organization organization;
-    private final int index;
-    private final ServiceTokenSettings calls;
-    private final Optional<URI> login;
-
-    /** @param index its place among the organizations of this machine, from 0 */
-    OrganizationFolder(
-            ConsortiumFiles files,
-            ConsortiumDocument document,
-            Organization organization,
-            int index,
-            ServiceTokenSettings calls,
-            Optional<URI> login) {
-        this.files = files;
-        this.document = document;
-        this.organization = organization;
-        this.index = index;
-        this.calls = calls;
-        this.login = login;
-    }
 
     /** The same folder of programs whose people sign in at this address. */
     public OrganizationFolder signingInAt(URI address) {
@@ -74,10 +59,6 @@ public final class OrganizationFolder {
             case NOTIFICATION -> "notification";
             case VALIDATOR -> "validator";
         };
-    }
-
-    public Organization organization() {
-        return organization;
     }
 
     /** The settings of a program. */

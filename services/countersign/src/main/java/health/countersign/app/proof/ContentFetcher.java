@@ -19,15 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Fetches the contents of a card's changes, leaf by leaf, from an organization's service. Blocks. */
-public final class ContentFetcher {
+public record ContentFetcher(RestClient api) {
     private static final String ALL_FIELDS =
             Stream.of(LeafField.values()).map(LeafField::wire).collect(Collectors.joining(","));
-
-    private final RestClient api;
-
-    public ContentFetcher(RestClient api) {
-        this.api = api;
-    }
 
     /**
      * What an organization opens of a card.

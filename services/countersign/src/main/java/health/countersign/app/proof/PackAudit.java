@@ -20,19 +20,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Judges a pack from what it holds and, where the caller has one, a consortium that the caller trusts. */
-public final class PackAudit {
-    private final Pack pack;
-    private final SignatureVerifier signatures;
-    private final Optional<CardId> only;
-
-    /** @param only judge this card alone: what is wrong with others does not count */
-    public PackAudit(Pack pack, SignatureVerifier signatures, Optional<CardId> only) {
-        this.pack = pack;
-        this.signatures = signatures;
-        this.only = only;
-    }
-
+/**
+ * Judges a pack from what it holds and, where the caller has one, a consortium that the caller trusts.
+ *
+ * @param only judge this card alone: what is wrong with others does not count
+ */
+public record PackAudit(Pack pack, SignatureVerifier signatures, Optional<CardId> only) {
     /**
      * Judges consortium, lanes and contents. Where the consortium does not stand nothing else is judged: there is
      * nothing to judge it by.

@@ -50,9 +50,8 @@ final class Item {
     /** The latest version, after those that say of when they are: services tell by that what is not new to them. */
     List<SourceEntry> outgoing() {
         Stream<SourceEntry> earlier = versions.subList(0, versions.size() - 1).stream()
-                .filter(version -> FhirJson.read(version.body().array())
-                        .at("/meta/lastUpdated")
-                        .isTextual());
+                .filter(version ->
+                        FhirJson.read(version.body()).at("/meta/lastUpdated").isTextual());
         return Stream.concat(earlier, Stream.of(latest())).toList();
     }
 

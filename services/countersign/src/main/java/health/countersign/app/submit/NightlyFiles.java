@@ -49,8 +49,8 @@ final class NightlyFiles {
     }
 
     private boolean isEarlier(Item other, Item item) {
-        JsonNode before = FhirJson.read(other.latest().body().array());
-        JsonNode after = FhirJson.read(item.latest().body().array());
+        JsonNode before = FhirJson.read(other.latest().body());
+        JsonNode after = FhirJson.read(item.latest().body());
         return item.latest().isPatient()
                 ? SamePerson.underOneId(after, before)
                 : isAboutTheSame(other, item) && SameEntry.likely(before, after);

@@ -29,7 +29,7 @@ final class PossibleDuplicates {
         Map<String, List<OnCard>> byBirthDate = new HashMap<>();
         ReasonCounts pairs = new ReasonCounts();
         cards.forEach((entry, card) -> {
-            OnCard one = new OnCard(card, entry, FhirJson.read(entry.body().array()));
+            OnCard one = new OnCard(card, entry, FhirJson.read(entry.body()));
             List<OnCard> sameDay =
                     byBirthDate.computeIfAbsent(one.patient().path("birthDate").asText(""), day -> new ArrayList<>());
             sameDay.stream()

@@ -15,19 +15,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Judges every lane of a consortium as a ledger holds it. */
-public final class LedgerAudit {
-    private final Vertx vertx;
-    private final Consortium consortium;
-    private final SignatureVerifier signatures;
-    private final LedgerWalk walk;
-
-    public LedgerAudit(Vertx vertx, Consortium consortium, Ledger ledger, SignatureVerifier signatures) {
-        this.vertx = vertx;
-        this.consortium = consortium;
-        this.signatures = signatures;
-        this.walk = new LedgerWalk(ledger);
-    }
-
+public record LedgerAudit(Vertx vertx, Consortium consortium, Ledger ledger, SignatureVerifier signatures) {
     /**
      * How far it is.
      *
@@ -49,9 +37,13 @@ public final class LedgerAudit {
                 chains.get(lane).add(tx);
             }
         };
-        return walk.range(lanes)
-                .compose(range -> range.map(known -> walk.read(
-                                known, sort, read -> progress.accept(new Stage("blocks read", read, known.blocks()))))
+        return new LedgerWalk(ledger)
+                .range(lanes)
+                .compose(range -> range.map(known -> new LedgerWalk(ledger)
+                                .read(
+                                        known,
+                                        sort,
+                                        read -> progress.accept(new Stage("blocks read", read, known.blocks()))))
                         .orElseGet(Future::succeededFuture))
                 .compose(read -> judge(chains, foreign, progress));
     }

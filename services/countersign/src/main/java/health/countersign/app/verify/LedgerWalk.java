@@ -12,14 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** Reads everything that the ledger holds, block by block, from the first one of a consortium to the last one now. */
-public final class LedgerWalk {
+public record LedgerWalk(Ledger ledger) {
     private static final int IN_FLIGHT = 16;
-
-    private final Ledger ledger;
-
-    public LedgerWalk(Ledger ledger) {
-        this.ledger = ledger;
-    }
 
     /**
      * Where a consortium's blocks are.

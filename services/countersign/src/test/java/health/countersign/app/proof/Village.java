@@ -6,6 +6,7 @@ import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
 import health.countersign.domain.Basis;
@@ -124,7 +125,8 @@ public final class Village {
                         .policy()
                         .text(),
                 Instant.ofEpochMilli(1_767_225_600_000L),
-                Nonce.of(bytes(16)));
+                Nonce.of(bytes(16)),
+                Additions.NONE);
         contents.put(ChangeId.of(header), new OpenedContent(ChangeId.of(header), leaves));
         return header;
     }

@@ -32,7 +32,7 @@ class RuleDocumentTest {
                         .formatted(
                                 rule.getKey(),
                                 rule.getValue(),
-                                all.severities().get(rule.getKey()).name().toLowerCase(Locale.ROOT),
+                                all.severity(rule.getKey()).name().toLowerCase(Locale.ROOT),
                                 askedBy(rule.getKey(), books)))
                 .collect(Collectors.joining("\n"));
 

@@ -10,22 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Where messages come in, by whichever way: they are read, kept and only then answered. For the event loop. */
-public final class Intake {
-    private final Vertx vertx;
-    private final Journal journal;
-    private final List<Format> formats;
-    private final Courier courier;
-
-    public Intake(Vertx vertx, Journal journal, List<Format> formats, Courier courier) {
-        this.vertx = vertx;
-        this.journal = journal;
-        this.formats = formats;
-        this.courier = courier;
-    }
-
-    public List<Format> formats() {
-        return List.copyOf(formats);
-    }
+public record Intake(Vertx vertx, Journal journal, List<Format> formats, Courier courier) {
 
     public Optional<Format> format(String name) {
         return formats.stream().filter(format -> format.name().equals(name)).findFirst();

@@ -12,11 +12,10 @@ import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalException;
 import health.countersign.gateway.journal.Message;
 import health.countersign.gateway.journal.State;
-import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.JsonBody;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -50,16 +49,6 @@ public final class MessagesApi {
         this.reports = new MessageReports(journal, service);
     }
 
-    /** The caller, who must be of this organization and have the scope; else 403. */
-    public static Caller own(RoutingContext context, OrganizationId self, String scope) {
-        Caller caller = Bearer.caller(context, scope);
-        if (!caller.organization().equals(self)) {
-            throw Problems.forbidden("Only callers of " + self + " may use this gateway.")
-                    .exception();
-        }
-        return caller;
-    }
-
     /** After the handler that checks tokens. */
     public void mount(Router router) {
         router.post("/v1/messages").handler(context -> answer(context, WRITE, this::send));
@@ -72,21 +61,19 @@ public final class MessagesApi {
     }
 
     private void answer(RoutingContext context, String scope, Function<RoutingContext, Future<Answer>> route) {
-        own(context, self, scope);
+        Bearer.own(context, scope, self);
         route.apply(context)
                 .compose(answer -> answer.send(context))
                 .onFailure(failure -> context.fail(
                         failure instanceof JournalException
                                 ? Problems.unavailable("The gateway " + failure.getMessage() + ".")
-                                        .exception()
                                 : failure));
     }
 
     private Future<Answer> send(RoutingContext context) {
         Format format = intake.format(context.request().getParam("format", ""))
                 .orElseThrow(() -> Problems.malformed("The parameter 'format' must be one of "
-                                + intake.formats().stream().map(Format::name).toList() + ".")
-                        .exception());
+                        + intake.formats().stream().map(Format::name).toList() + "."));
         return intake.accept(format, Buffer.buffer(JsonBody.bytes(context)))
                 .map(answer -> new Answer(200, Map.of("content-type", format.mediaType()), answer));
     }
@@ -94,13 +81,12 @@ public final class MessagesApi {
     private Future<Answer> list(RoutingContext context) {
         String after = context.request().getParam("after", "0");
         if (!after.matches("\\d{1,18}")) {
-            throw Problems.malformed("'after' must be the place of a message.").exception();
+            throw Problems.malformed("'after' must be the place of a message.");
         }
         Optional<String> name = Optional.ofNullable(context.request().getParam("number"));
         Optional<String> states = Optional.ofNullable(context.request().getParam("state"));
         if (name.isPresent() && states.isPresent()) {
-            throw Problems.malformed("Ask for 'number' or for 'state', not for both.")
-                    .exception();
+            throw Problems.malformed("Ask for 'number' or for 'state', not for both.");
         }
         Future<List<Message>> found = name.isPresent()
                 ? journal.named(name.get(), Long.parseLong(after), PAGE)
@@ -123,10 +109,7 @@ public final class MessagesApi {
         return Stream.of(words.split(",", -1))
                 .map(word -> State.of(word)
                         .orElseThrow(() -> Problems.malformed("'state' must be a list of "
-                                        + Stream.of(State.values())
-                                                .map(State::word)
-                                                .toList() + ".")
-                                .exception()))
+                                + Stream.of(State.values()).map(State::word).toList() + ".")))
                 .collect(Collectors.toSet());
     }
 
@@ -146,9 +129,8 @@ public final class MessagesApi {
                                         intake.format(message.format())
                                                 .map(Format::mediaType)
                                                 .orElse("application/octet-stream")),
-                                content.orElseThrow(
-                                        () -> Problem.of(410, "erased", "Erased", "The message has been erased.")
-                                                .exception()))));
+                                content.orElseThrow(() -> new ProblemException(
+                                        410, "erased", "Erased", "The message has been erased.")))));
     }
 
     private Future<Answer> resend(RoutingContext context) {
@@ -157,12 +139,11 @@ public final class MessagesApi {
         return message(context)
                 .compose(message ->
                         correction(message, body).compose(correction -> intake.resend(message, correction, by)))
-                .map(queued -> queued.orElseThrow(() -> Problem.of(
-                                409,
-                                "message-done",
-                                "Nothing to resend",
-                                "The message is delivered or erased. Send a new one.")
-                        .exception()))
+                .map(queued -> queued.orElseThrow(() -> new ProblemException(
+                        409,
+                        "message-done",
+                        "Nothing to resend",
+                        "The message is delivered or erased. Send a new one.")))
                 .compose(reports::of)
                 .map(report -> json(202, report));
     }
@@ -198,7 +179,7 @@ public final class MessagesApi {
     }
 
     private static RuntimeException unusable(String detail) {
-        return Problem.of(422, "message-rejected", "Message rejected", detail).exception();
+        return new ProblemException(422, "message-rejected", "Message rejected", detail);
     }
 
     private Future<Answer> erase(RoutingContext context) {
@@ -212,8 +193,7 @@ public final class MessagesApi {
     }
 
     private Future<Message> message(RoutingContext context) {
-        return journal.find(context.pathParam("id"))
-                .map(found -> found.orElseThrow(() -> Problems.notFound().exception()));
+        return journal.find(context.pathParam("id")).map(found -> found.orElseThrow(Problems::notFound));
     }
 
     private static Answer json(int status, JsonNode body) {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The diagnoses, procedures, dates, codes and notes that support a claim. */
-final class ClaimCodes {
+record ClaimCodes(ObjectNode claim) {
     private static final String NUBC = "https://www.nubc.org/CodeSystem/";
 
     /** The type of a diagnosis by its qualifier for ICD-9; that for ICD-10 has an A before it. */
@@ -29,12 +29,6 @@ final class ClaimCodes {
             "BE", NUBC + "ValueCodes",
             "BG", NUBC + "ConditionCodes");
     private static final Map<String, String> ON_ADMISSION = Map.of("Y", "y", "N", "n", "U", "u", "W", "u");
-
-    private final ObjectNode claim;
-
-    private ClaimCodes(ObjectNode claim) {
-        this.claim = claim;
-    }
 
     static void add(SentClaim sent, ObjectNode claim) {
         ClaimCodes codes = new ClaimCodes(claim);

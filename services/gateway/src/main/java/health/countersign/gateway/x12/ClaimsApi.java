@@ -2,28 +2,24 @@ package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.delivery.UnavailableException;
-import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.journal.JournalException;
 import health.countersign.platform.http.Answer;
+import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.JsonBody;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.Prefer;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The routes by which billing systems send 837 files and fetch 835 files. */
 public record ClaimsApi(ClaimIntake desk) {
-    private static final Pattern WAIT = Pattern.compile("(?:^|[,;\\s])wait=(\\d{1,6})(?:$|[,;\\s])");
     private static final int LONGEST_WAIT_SECONDS = 20;
 
     /** After the handler that checks tokens. */
@@ -35,10 +31,9 @@ public record ClaimsApi(ClaimIntake desk) {
     private static void answer(RoutingContext context, Future<Answer> answer) {
         answer.compose(made -> made.send(context)).onFailure(failure -> {
             if (failure instanceof JournalException) {
-                context.fail(Problems.unavailable("The gateway " + failure.getMessage() + ".")
-                        .exception());
+                context.fail(Problems.unavailable("The gateway " + failure.getMessage() + "."));
             } else if (failure instanceof UnavailableException) {
-                context.fail(Problems.unavailable(failure.getMessage()).exception());
+                context.fail(Problems.unavailable(failure.getMessage()));
             } else {
                 context.fail(failure);
             }
@@ -46,22 +41,20 @@ public record ClaimsApi(ClaimIntake desk) {
     }
 
     private Future<Answer> send(RoutingContext context) {
-        MessagesApi.own(context, desk.self(), "cards:write");
+        Bearer.own(context, "cards:write", desk.self());
         boolean withRemittance = context.request().getParam("remittance", "").equals("true");
         if (withRemittance) {
-            MessagesApi.own(context, desk.self(), "cards:read");
+            Bearer.own(context, "cards:read", desk.self());
         }
-        Matcher wait = WAIT.matcher(Objects.requireNonNullElse(context.request().getHeader("prefer"), ""));
-        int seconds = wait.find() ? Math.min(LONGEST_WAIT_SECONDS, Integer.parseInt(wait.group(1))) : 0;
-        return desk.take(Buffer.buffer(JsonBody.bytes(context)), Duration.ofSeconds(seconds))
+
+        return desk.take(Buffer.buffer(JsonBody.bytes(context)), Prefer.waiting(context, LONGEST_WAIT_SECONDS))
                 .compose(receipt -> {
                     if (receipt.file().parts().isEmpty()) {
-                        throw Problem.of(
-                                        422,
-                                        "x12-unreadable",
-                                        "No X12 file",
-                                        receipt.file().problems().get(0))
-                                .exception();
+                        throw new ProblemException(
+                                422,
+                                "x12-unreadable",
+                                "No X12 file",
+                                receipt.file().problems().get(0));
                     }
                     Future<List<Payment>> payments =
                             withRemittance ? desk.paymentsFor(receipt) : Future.succeededFuture(List.of());
@@ -78,11 +71,11 @@ public record ClaimsApi(ClaimIntake desk) {
     }
 
     private Future<Answer> remittances(RoutingContext context) {
-        MessagesApi.own(context, desk.self(), "cards:read");
+        Bearer.own(context, "cards:read", desk.self());
         String number = context.request().getParam("number", "");
         String since = context.request().getParam("since", "");
         if (number.isEmpty() == since.isEmpty()) {
-            throw Problems.malformed("Name either a 'number' or 'since'.").exception();
+            throw Problems.malformed("Name either a 'number' or 'since'.");
         }
         return (since.isEmpty() ? desk.paymentsFor(number) : desk.paymentsSince(instant(since)))
                 .map(payments -> payments.isEmpty()
@@ -97,8 +90,7 @@ public record ClaimsApi(ClaimIntake desk) {
         try {
             return Instant.parse(text);
         } catch (DateTimeException none) {
-            throw Problems.malformed("'since' must be a time such as 2026-03-09T00:00:00Z.")
-                    .exception();
+            throw Problems.malformed("'since' must be a time such as 2026-03-09T00:00:00Z.");
         }
     }
 }

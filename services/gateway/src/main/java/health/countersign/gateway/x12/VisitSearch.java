@@ -8,6 +8,7 @@ import health.countersign.gateway.x12.PatientSearch.Found;
 import health.countersign.gateway.x12.Values.Days;
 import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.X12Exception;
+import health.countersign.platform.InTurn;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,7 +38,7 @@ record VisitSearch(OwnService service, X12Settings settings) {
                 .toList();
         List<Question> questions = lines.stream().distinct().toList();
         return cards(patients)
-                .compose(cards -> Searches.inTurn(questions, question -> one(sent, question, cards)))
+                .compose(cards -> InTurn.map(questions, question -> one(sent, question, cards)))
                 .map(visits -> lines.stream()
                         .map(line -> visits.get(questions.indexOf(line)))
                         .toList());
@@ -57,20 +58,18 @@ record VisitSearch(OwnService service, X12Settings settings) {
     /** The id of a Patient by each card. */
     private Future<Map<String, String>> cards(List<Found> patients) {
         Map<String, String> cards = new LinkedHashMap<>();
-        return Searches.inTurn(
+        return InTurn.each(
                         patients,
                         patient -> service.ask("/v1/cards?" + parameter("identifier", patient.number()))
-                                .map(page -> {
-                                    page.path("cards").forEach(card -> cards.putIfAbsent(card.asText(), patient.id()));
-                                    return patient;
-                                }))
+                                .onSuccess(page -> page.path("cards")
+                                        .forEach(card -> cards.putIfAbsent(card.asText(), patient.id()))))
                 .map(cards);
     }
 
     private Future<Visit> one(SentClaim sent, Question question, Map<String, String> cards) {
         String query = query(sent, question);
         Map<String, Visit> visits = new LinkedHashMap<>();
-        return Searches.inTurn(
+        return InTurn.map(
                         cards.keySet(),
                         card -> service.ask("/v1/cards/" + card + "/visits?" + query)
                                 .map(answer -> {

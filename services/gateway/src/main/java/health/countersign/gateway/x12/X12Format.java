@@ -10,22 +10,15 @@ import health.countersign.gateway.journal.Message;
 import health.countersign.gateway.x12.PatientSearch.Found;
 import health.countersign.gateway.x12.VisitSearch.Visit;
 import health.countersign.gateway.x12.syntax.X12Exception;
+import health.countersign.platform.InTurn;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 
 /** X12 837 as a format of the gateway: each claim is a message, and becomes a Claim that names its visits. */
-public final class X12Format implements Format {
+public record X12Format(X12Settings settings, OwnService service) implements Format {
     static final String NAME = "x12";
     static final String MEDIA_TYPE = "application/edi-x12";
-
-    private final X12Settings settings;
-    private final VisitSearch visits;
-
-    public X12Format(X12Settings settings, OwnService service) {
-        this.settings = settings;
-        this.visits = new VisitSearch(service, settings);
-    }
 
     @Override
     public String name() {
@@ -86,7 +79,7 @@ public final class X12Format implements Format {
         if (ClaimForm.frequency(sent).equals(ClaimForm.VOID)) {
             return prior(sent, claim, patients, fhir).compose(prior -> put(prior.put("status", "cancelled"), fhir));
         }
-        return visits.find(sent, patients).compose(found -> {
+        return new VisitSearch(service, settings).find(sent, patients).compose(found -> {
             link(claim, found);
             if (!ClaimForm.frequency(sent).equals(ClaimForm.REPLACEMENT)) {
                 return put(claim, fhir);
@@ -112,7 +105,7 @@ public final class X12Format implements Format {
 
     private static Future<ObjectNode> prior(SentClaim sent, ObjectNode claim, List<Found> patients, FhirServer fhir) {
         String number = sent.own().first("REF", "F8").get(2);
-        return Searches.inTurn(patients, patient -> Account.of("Patient/" + patient.id(), fhir))
+        return InTurn.map(patients, patient -> Account.of("Patient/" + patient.id(), fhir))
                 .map(accounts -> {
                     List<ObjectNode> priors = accounts.stream()
                             .flatMap(account -> account.priors(claim, number).stream())

@@ -49,8 +49,7 @@ public final class Entitlement {
     /** Ends a request with 403 if the organization is none, or no longer. */
     public void requireMember(OrganizationId organization) {
         if (!isMember(organization)) {
-            throw Problems.forbidden("The token's organization is not a member of the consortium.")
-                    .exception();
+            throw Problems.forbidden("The token's organization is not a member of the consortium.");
         }
     }
 

@@ -1,8 +1,8 @@
 package health.countersign.notification.webhook;
 
 import health.countersign.domain.Fields;
-import health.countersign.notification.cursor.AesGcm;
 import health.countersign.notification.cursor.CursorCodec;
+import health.countersign.platform.AesGcm;
 import health.countersign.platform.table.SharedTable;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -93,13 +93,16 @@ final class Rows {
     Optional<JsonObject> read(String part) {
         byte[] value = table.rows().get(key(part));
         boolean ours = value != null && value.length > 0 && value[0] == VERSION;
-        return ours ? cipher.decrypt(Arrays.copyOfRange(value, 1, value.length), part) : Optional.empty();
+        return ours
+                ? cipher.decrypt(Arrays.copyOfRange(value, 1, value.length), part)
+                        .map(plain -> Buffer.buffer(plain).toJsonObject())
+                : Optional.empty();
     }
 
     byte[] encrypt(String part, JsonObject value) {
         return Buffer.buffer()
                 .appendByte(VERSION)
-                .appendBytes(cipher.encrypt(value, part))
+                .appendBytes(cipher.encrypt(value.toBuffer().getBytes(), part))
                 .getBytes();
     }
 

@@ -59,7 +59,7 @@ final class Subscriptions {
                 .map(all -> all.stream()
                         .filter(rows -> rows.id().equals(id))
                         .findAny()
-                        .orElseThrow(() -> Problems.notFound().exception()));
+                        .orElseThrow(Problems::notFound));
     }
 
     /** @param request the {@code key} and the {@code digest} of a request that the caller may repeat */
@@ -121,8 +121,7 @@ final class Subscriptions {
         }
         if (!first.equals(again)) {
             String detail = "This Idempotency-Key was used for a different request. Use a new one.";
-            throw Problem.of(422, "idempotency-mismatch", "Idempotency key reused", detail)
-                    .exception();
+            throw new ProblemException(422, "idempotency-mismatch", "Idempotency key reused", detail);
         }
         return true;
     }
@@ -170,7 +169,7 @@ final class Subscriptions {
         Instant oldest = now.minus(shared.retention());
         if (from.isBefore(oldest)) {
             String detail = "The event log keeps notifications from " + oldest + " on.";
-            throw Problem.of(410, "cursor-expired", "Cursor expired", detail).exception();
+            throw new ProblemException(410, "cursor-expired", "Cursor expired", detail);
         }
         return shared.notifications()
                 .cursorAt(rows.subscriber().organization(), from.minus(LEAD))
@@ -197,6 +196,6 @@ final class Subscriptions {
     }
 
     private static ProblemException limit(String detail) {
-        return Problem.of(409, "limit-reached", "Limit reached", detail).exception();
+        return new ProblemException(409, "limit-reached", "Limit reached", detail);
     }
 }

@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** {@code /v1/subscriptions}: the webhooks of the caller's organization. */
-public final class SubscriptionsApi {
+public record SubscriptionsApi(Notifications notifications, Subscriptions subscriptions) {
     /** What a token needs beside {@code cards:read}. */
     public static final String SCOPE = "subscriptions:write";
 
@@ -39,14 +39,6 @@ public final class SubscriptionsApi {
     private static final int PAGE = 100;
     private static final int MOST_BODY_BYTES = 128 * 1024;
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionsApi.class);
-
-    private final Notifications notifications;
-    private final Subscriptions subscriptions;
-
-    SubscriptionsApi(Notifications notifications, Subscriptions subscriptions) {
-        this.notifications = notifications;
-        this.subscriptions = subscriptions;
-    }
 
     private interface Action {
         Future<Answer> on(RoutingContext context, Rows rows);
@@ -79,8 +71,7 @@ public final class SubscriptionsApi {
         Bearer.caller(context, "cards:read");
         Caller caller = Bearer.caller(context, SCOPE);
         if (!notifications.isMember(caller.organization())) {
-            throw Problems.forbidden("The token's organization is not a member of the consortium.")
-                    .exception();
+            throw Problems.forbidden("The token's organization is not a member of the consortium.");
         }
         work.apply(caller).onSuccess(answer -> answer.send(context)).onFailure(failure -> context.fail(named(failure)));
     }
@@ -88,6 +79,7 @@ public final class SubscriptionsApi {
     private static Throwable named(Throwable failure) {
         if (failure instanceof MalformedException malformed) {
             return Problems.malformed("The request body is not valid: " + malformed.getMessage() + ".")
+                    .problem()
                     .with(List.of(new RequestViolation(malformed.pointer(), "shape")))
                     .exception();
         }
@@ -99,8 +91,7 @@ public final class SubscriptionsApi {
     private static Future<Fields> body(RoutingContext context) {
         int length = JsonBody.bytes(context).length;
         if (length > MOST_BODY_BYTES) {
-            return Future.failedFuture(
-                    Problems.tooLarge("The request body may have 128 KiB.").exception());
+            return Future.failedFuture(Problems.tooLarge("The request body may have 128 KiB."));
         }
         return length == 0 ? Future.succeededFuture(Fields.of(Map.of())) : JsonBody.fields(context);
     }
@@ -129,8 +120,7 @@ public final class SubscriptionsApi {
     private static Optional<JsonObject> request(RoutingContext context) {
         Optional<String> key = Optional.ofNullable(context.request().getHeader("idempotency-key"));
         if (key.filter(text -> !text.matches("[!-~]{1,255}")).isPresent()) {
-            throw Problems.malformed("Idempotency-Key must be 1 to 255 visible ASCII characters.")
-                    .exception();
+            throw Problems.malformed("Idempotency-Key must be 1 to 255 visible ASCII characters.");
         }
         return key.map(text -> new JsonObject()
                 .put("key", text)
@@ -179,8 +169,7 @@ public final class SubscriptionsApi {
         String before = context.request().getParam("before", "9".repeat(18));
         String state = context.request().getParam("state", "all");
         if (!before.matches("\\d{1,18}") || !Set.of("all", "pending", "ended").contains(state)) {
-            throw Problems.malformed("'before' is the number of a delivery, 'state' is all, pending or ended.")
-                    .exception();
+            throw Problems.malformed("'before' is the number of a delivery, 'state' is all, pending or ended.");
         }
         List<Delivery> page = Stream.of(Rows.PENDING, Rows.ENDED)
                 .filter(kind -> state.equals("all") || kind.startsWith(state))
@@ -212,8 +201,7 @@ public final class SubscriptionsApi {
 
     /** Without its secret. */
     private static JsonObject shown(Rows rows) {
-        JsonObject definition =
-                rows.read(Rows.DEFINITION).orElseThrow(() -> Problems.notFound().exception());
+        JsonObject definition = rows.read(Rows.DEFINITION).orElseThrow(Problems::notFound);
         Checkpoint checkpoint = rows.checkpoint();
         Subscriber subscriber = rows.subscriber();
         JsonObject shown = new JsonObject()

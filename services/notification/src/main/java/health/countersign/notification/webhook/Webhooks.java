@@ -135,7 +135,8 @@ public final class Webhooks {
     }
 
     static Problem unavailable() {
-        return Problems.unavailable("The subscriptions cannot be read or written in Kafka. Try again later.");
+        return Problems.unavailable("The subscriptions cannot be read or written in Kafka. Try again later.")
+                .problem();
     }
 
     /** The routes of subscriptions. */

@@ -199,7 +199,7 @@ final class CommittedLane implements LaneState {
     public Optional<Parties> parties(CardId card) {
         Optional<Parties> heard = table.get(PARTIES + card).map(tree -> {
             Fields fields = Fields.of(tree);
-            List<OrganizationId> listed = fields.list("listed", item -> new OrganizationId((String) item));
+            List<OrganizationId> listed = fields.values("listed", OrganizationId::new);
             return fields.bool("all") ? Parties.ALL : Parties.of(listed);
         });
         return isRead() ? ledger.parties(card).or(() -> heard) : heard.or(() -> ledger.parties(card));

@@ -18,20 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Ends changes, and with them what cannot go on without them. */
-final class Conclusions {
+record Conclusions(Changes changes, Waiting waiting, CommittedLane ledger) {
     private record Rejected(ChangeId change, Rejection rejection) {}
-
-    private final Changes changes;
-    private final Waiting waiting;
-    private final CommittedLane ledger;
-    private final Groups groups;
-
-    Conclusions(Changes changes, Waiting waiting, CommittedLane ledger) {
-        this.changes = changes;
-        this.waiting = waiting;
-        this.ledger = ledger;
-        this.groups = new Groups(changes, waiting);
-    }
 
     /** Rejects an open change, its group, and whatever needs them. */
     void reject(ChangeId id, Rejection rejection, LaneOutput output) {
@@ -143,7 +131,8 @@ final class Conclusions {
         for (ChangeId dependent : waiting.needing(change.id())) {
             rejected.add(new Rejected(dependent, new Rejection.RequirementRejected(change.id())));
         }
-        groups.before(change)
+        new Groups(changes, waiting)
+                .before(change)
                 .ifPresent(earlier ->
                         rejected.add(new Rejected(earlier.id(), new Rejection.RequirementRejected(change.id()))));
         waiting.remove(change);

@@ -45,7 +45,7 @@ record Ending(Kind kind, Set<OrganizationId> answered, boolean known) {
         Fields fields = Fields.of(tree);
         return new Ending(
                 Kind.valueOf(fields.string("kind")),
-                Set.copyOf(fields.list("answered", item -> new OrganizationId((String) item))),
+                Set.copyOf(fields.values("answered", OrganizationId::new)),
                 fields.bool("known"));
     }
 }

@@ -31,8 +31,7 @@ final class Flight {
 
         private static Assembled of(Object tree) {
             Fields fields = Fields.of(tree);
-            return new Assembled(
-                    fields.string("id"), fields.list("sealedBy", item -> new OrganizationId((String) item)));
+            return new Assembled(fields.string("id"), fields.values("sealedBy", OrganizationId::new));
         }
     }
 

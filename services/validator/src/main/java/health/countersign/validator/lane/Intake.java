@@ -254,9 +254,9 @@ final class Intake {
                 .filter(heard -> !heard.moment().time().isAfter(header.deadline()))
                 .toList();
         List<Answer> answers = counting.stream().map(ReceivedAnswer::answer).toList();
-        Decision decision = Decision.decide(policy, answers, header.deadline(), header.deadline());
+        Decision decision = Decision.decide(policy, answers);
         if (decision instanceof Decision.Endorsed endorsed) {
-            OpenChange complete = change.endorsedAt(waiting.place(completion(policy, counting, header)));
+            OpenChange complete = change.endorsedAt(waiting.place(completion(policy, counting)));
             changes.save(complete);
             waiting.endorsed(complete);
             output.say(new ProposalEndorsed(Subject.of(change.proposal()), endorsed.approving()));
@@ -266,11 +266,11 @@ final class Intake {
     }
 
     /** The order of the answer with which the quorum was complete. */
-    private static long completion(ResolvedPolicy policy, List<ReceivedAnswer> counting, Header header) {
+    private static long completion(ResolvedPolicy policy, List<ReceivedAnswer> counting) {
         for (int i = 1; i < counting.size(); i++) {
             List<Answer> first =
                     counting.subList(0, i).stream().map(ReceivedAnswer::answer).toList();
-            if (Decision.decide(policy, first, header.deadline(), header.deadline()) instanceof Decision.Endorsed) {
+            if (Decision.decide(policy, first) instanceof Decision.Endorsed) {
                 return counting.get(i - 1).moment().order();
             }
         }

@@ -12,6 +12,7 @@ import health.countersign.ledger.LaneFollower;
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.LedgerException.LedgerRefused;
 import health.countersign.ledger.Transaction;
+import health.countersign.platform.InTurn;
 import health.countersign.platform.log.EventConsumer;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.EventReader;
@@ -174,15 +175,13 @@ public final class LedgerWriter {
 
     private Future<Void> write(LanePoll poll) {
         ours.add(poll.lane());
-        Future<Void> done = Future.succeededFuture();
-        for (Recorded record : poll.records()) {
-            for (Event event : record.events()) {
-                if (event instanceof TransactionAssembled assembled) {
-                    done = done.compose(v -> write(assembled, record));
-                }
-            }
-        }
-        return done;
+        return InTurn.each(
+                poll.records(),
+                record -> InTurn.each(
+                        record.events(),
+                        event -> event instanceof TransactionAssembled assembled
+                                ? write(assembled, record)
+                                : Future.succeededFuture()));
     }
 
     private Future<Void> write(TransactionAssembled assembled, Recorded record) {

@@ -93,13 +93,16 @@ final class Oracle {
             assertThat(decision).isInstanceOf(Decision.Endorsed.class);
             assertThat(ended || waitsForAReason(proposal)).as("%s is stuck", id).isTrue();
         } else if (expired.contains(id)) {
-            assertThat(decision).isInstanceOf(Decision.Expired.class);
+            assertThat(decision).isInstanceOf(Decision.Pending.class);
+            assertThat(story.lane.book.now()).isAfter(proposal.header().deadline());
         } else if (new Rejection.Refused(List.of(proposal.header().author())).equals(rejected.get(id))) {
             assertThat(isWithdrawn(proposal)).isTrue();
         } else if (rejected.get(id) instanceof Rejection.Refused refused) {
             assertThat(decision).isEqualTo(new Decision.Rejected(refused));
         } else if (!ended) {
             assertThat(decision).isInstanceOf(Decision.Pending.class);
+            assertThat(story.lane.book.now())
+                    .isBeforeOrEqualTo(proposal.header().deadline());
         }
         if (rejected.get(id) instanceof Rejection.Stale stale) {
             assertThat(committed).contains(stale.winner());
@@ -135,10 +138,7 @@ final class Oracle {
             }
         }
         return Decision.decide(
-                story.lane.members.document().resolve(header.section(), header.parties(), header.author()),
-                counting,
-                header.deadline(),
-                story.lane.book.now());
+                story.lane.members.document().resolve(header.section(), header.parties(), header.author()), counting);
     }
 
     /** Something that it needs is open, its section has no keys yet, or it is parked behind another that is open. */

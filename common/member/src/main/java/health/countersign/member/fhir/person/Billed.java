@@ -3,6 +3,7 @@ package health.countersign.member.fhir.person;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Section;
+import health.countersign.member.review.resource.FhirPath;
 import health.countersign.member.review.resource.FhirReference;
 import health.countersign.member.review.resource.FoundReference;
 import health.countersign.member.review.resource.SectionTable;
@@ -60,7 +61,7 @@ final class Billed {
 
     /** The cards of claims to which a resource refers, also by their numbers. */
     Stream<CardId> claims(JsonNode resource) {
-        Stream<CardId> numbered = Stream.concat(Stream.of(resource), Subjects.each(resource.path("detail")))
+        Stream<CardId> numbered = Stream.concat(Stream.of(resource), FhirPath.each(resource.path("detail")))
                 .flatMap(part -> CLAIMS.stream().map(field -> part.path(field).path("identifier")))
                 .flatMap(People::numbers)
                 .flatMap(number -> resources.numbered(CLAIM, number).stream())

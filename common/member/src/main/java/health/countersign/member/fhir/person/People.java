@@ -3,8 +3,8 @@ package health.countersign.member.fhir.person;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import health.countersign.domain.CardId;
-import health.countersign.domain.MalformedException;
 import health.countersign.member.review.resource.FhirJson;
+import health.countersign.member.review.resource.FhirPath;
 import health.countersign.member.review.rule.SamePerson;
 import health.countersign.member.store.entry.Resource;
 import health.countersign.member.store.entry.Resources;
@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** The people whom a resource can be about: those who come with it, and those who have a card here. */
 public final class People {
@@ -122,18 +121,13 @@ public final class People {
 
     /** What a Patient here says; nothing if that cannot be read. */
     public JsonNode tree(Resource patient) {
-        try {
-            return FhirJson.read(resources.content(patient).body().array());
-        } catch (MalformedException unreadable) {
-            return MissingNode.getInstance();
-        }
+        return FhirJson.readable(resources.content(patient).body().array()).orElse(MissingNode.getInstance());
     }
 
     /** Numbers with the system that gave them, as searches have them; without one they begin with the bar. */
     public static Stream<String> numbers(JsonNode identifiers) {
-        Stream<JsonNode> all =
-                identifiers.isArray() ? StreamSupport.stream(identifiers.spliterator(), false) : Stream.of(identifiers);
-        return all.filter(each -> !each.path("value").asText("").isEmpty())
+        return FhirPath.each(identifiers)
+                .filter(each -> !each.path("value").asText("").isEmpty())
                 .map(each -> each.path("system").asText("") + "|"
                         + each.path("value").asText());
     }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.JsonEdits;
-import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.review.resource.FhirReference;
 import health.countersign.member.review.resource.FoundReference;
 import health.countersign.member.store.entry.JoinedCards;
@@ -15,39 +14,21 @@ import health.countersign.member.store.entry.ResourceIndex;
 import health.countersign.member.store.entry.Resources;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.StreamSupport;
 
 /**
  * Gives the references of an entry the words with which they are signed: the id that their target has on the same card;
  * for what is on another card the name that every server answers, and its number beside it.
+ *
+ * @param known the entry of this server that a reference means
+ * @param along what comes in the same Bundle and is meant by a reference
  */
-public final class SignedReferences {
+public record SignedReferences(
+        Resources resources,
+        CardId card,
+        Function<FhirReference, Optional<Resource>> known,
+        Function<String, Optional<Target>> along) {
     private static final String PATIENT = "Patient";
     private static final String IDENTIFIER = "identifier";
-
-    private final Resources resources;
-    private final JoinedCards joined;
-    private final CardId card;
-    private final Function<FhirReference, Optional<Resource>> known;
-    private final Function<String, Optional<Target>> along;
-
-    /**
-     * Of an entry of this card.
-     *
-     * @param known the entry of this server that a reference means
-     * @param along what comes in the same Bundle and is meant by a reference
-     */
-    public SignedReferences(
-            Resources resources,
-            CardId card,
-            Function<FhirReference, Optional<Resource>> known,
-            Function<String, Optional<Target>> along) {
-        this.resources = resources;
-        this.joined = new JoinedCards(resources);
-        this.card = card;
-        this.known = known;
-        this.along = along;
-    }
 
     /**
      * An entry to which others refer.
@@ -82,9 +63,7 @@ public final class SignedReferences {
     }
 
     private JsonNode tree(Resource resource) {
-        return resource.card().equals(card)
-                ? JsonNodeFactory.instance.missingNode()
-                : FhirJson.read(resources.content(resource).body().array());
+        return resource.card().equals(card) ? JsonNodeFactory.instance.missingNode() : resources.tree(resource);
     }
 
     /** The target as this card knows it; whom an entry is about may be named by a Patient of a joined card. */
@@ -94,14 +73,15 @@ public final class SignedReferences {
         }
         return Subjects.isAbout(found.pointer())
                         && target.type().equals(PATIENT)
-                        && joined.of(card).contains(target.card())
-                ? joined.patient(card).map(patient -> PATIENT + "/" + patient.id())
+                        && new JoinedCards(resources).of(card).contains(target.card())
+                ? new JoinedCards(resources).patient(card).map(patient -> PATIENT + "/" + patient.id())
                 : Optional.empty();
     }
 
     /** The first number of a resource that says who gave it. */
     public static Optional<JsonNode> number(JsonNode resource) {
-        return StreamSupport.stream(resource.path(IDENTIFIER).spliterator(), false)
+        return resource.path(IDENTIFIER)
+                .valueStream()
                 .filter(number -> number.path("system").isTextual()
                         && number.path("value").isTextual())
                 .findFirst()

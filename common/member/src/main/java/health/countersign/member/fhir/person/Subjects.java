@@ -1,15 +1,17 @@
 package health.countersign.member.fhir.person;
 
+import static health.countersign.member.review.resource.FhirPath.each;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.member.fhir.person.People.Person;
 import health.countersign.member.fhir.response.CardLinks;
+import health.countersign.member.review.resource.FhirPath;
 import health.countersign.member.review.resource.FhirReference;
 import health.countersign.member.review.resource.FhirReference.Kind;
 import health.countersign.member.review.resource.FoundReference;
 import health.countersign.member.review.rule.ReferenceRules;
 import health.countersign.member.store.entry.Resources;
-import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +20,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Finds the card on which a new resource belongs: that of the person whom it is about. What names somebody who is not
@@ -73,12 +74,11 @@ public final class Subjects {
         List<Person> known = people.sharing(patient);
         Optional<CardId> card = people.one(known);
         if (card.isEmpty() && !known.isEmpty()) {
-            throw Problem.of(
-                            409,
-                            "person-ambiguous",
-                            "Ambiguous patient",
-                            "The identifiers match several existing patients who differ. Update one of them instead.")
-                    .exception();
+            throw new ProblemException(
+                    409,
+                    "person-ambiguous",
+                    "Ambiguous patient",
+                    "The identifiers match several existing patients who differ. Update one of them instead.");
         }
         return card;
     }
@@ -156,11 +156,6 @@ public final class Subjects {
                 .equals(PATIENT);
     }
 
-    /** The elements of a list, or the one that stands instead of it. */
-    static Stream<JsonNode> each(JsonNode node) {
-        return node.isArray() ? StreamSupport.stream(node.spliterator(), false) : Stream.of(node);
-    }
-
     private Optional<CardId> whom(JsonNode subject, JsonNode resource) {
         FhirReference reference = FhirReference.of(subject.path("reference").asText(""));
         if (reference.kind() == Kind.FRAGMENT) {
@@ -201,10 +196,7 @@ public final class Subjects {
 
     /** A Patient within the resource is whoever certainly is the same; a device or a place there is nobody. */
     private Optional<CardId> contained(JsonNode resource, String id) {
-        JsonNode target = each(resource.path("contained"))
-                .filter(node -> node.path("id").asText("").equals(id))
-                .findFirst()
-                .orElseThrow(() -> unknown(Stream.of("#" + id)));
+        JsonNode target = FhirPath.contained(resource, id).orElseThrow(() -> unknown(Stream.of("#" + id)));
         if (!isPerson(target.path("resourceType").asText(""))) {
             return Optional.empty();
         }
@@ -263,6 +255,6 @@ public final class Subjects {
     }
 
     private static ProblemException problem(String detail) {
-        return Problem.of(422, "patient-unknown", "Patient unknown", detail).exception();
+        return new ProblemException(422, "patient-unknown", "Patient unknown", detail);
     }
 }

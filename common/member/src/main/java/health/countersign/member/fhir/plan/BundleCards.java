@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.member.fhir.person.Subjects;
 import health.countersign.member.fhir.plan.ResourceWriteReader.Sent;
-import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.review.resource.FhirReference;
 import health.countersign.member.review.rule.SamePerson;
 import health.countersign.member.store.entry.JoinedCards;
@@ -23,7 +22,6 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Finds the card of each entry of a Bundle: that of the person whom it is about, else that of the entries that refer to
@@ -95,9 +93,7 @@ public final class BundleCards {
     }
 
     private void keepTo(CardId card) {
-        resources.ofCard(card, PATIENT).stream()
-                .map(patient -> FhirJson.read(resources.content(patient).body().array()))
-                .forEach(patient -> subjects.add(patient, card));
+        resources.ofCard(card, PATIENT).stream().map(resources::tree).forEach(patient -> subjects.add(patient, card));
     }
 
     /** What is about somebody else is not written at all. */
@@ -111,7 +107,7 @@ public final class BundleCards {
     }
 
     private void find() {
-        items.forEach(this::stored);
+        items.forEach((place, item) -> item.card().ifPresent(card -> cards.put(place, card)));
         items.forEach((place, item) -> {
             if (item.sent().type().equals(PATIENT) && !cards.containsKey(place)) {
                 patient(place, item);
@@ -123,19 +119,11 @@ public final class BundleCards {
             }
         });
         Set<Integer> known = Set.copyOf(cards.keySet());
-        items.forEach((place, item) -> {
-            if (isOpen(place)) {
-                attempt(place, () -> subjects.about(item.sent().tree()));
-            }
-        });
+        attempt(subjects::about);
         bills(known, CLAIM::equals);
         bills(known, type -> !type.equals(CLAIM));
         spread();
-        items.forEach((place, item) -> {
-            if (isOpen(place)) {
-                attempt(place, () -> Optional.of(subjects.of(item.sent().tree())));
-            }
-        });
+        attempt(resource -> Optional.of(subjects.of(resource)));
     }
 
     /** Claims come first: answers follow them. */
@@ -171,18 +159,9 @@ public final class BundleCards {
         return copies.getOrDefault(place, Set.of(of(place)));
     }
 
-    /** Whether an entry is a person for whom there was no card. */
-    boolean opens(int place) {
-        return opening.containsValue(place);
-    }
-
     /** The entry that opens this card; empty if it is open. */
     Optional<Integer> opening(CardId card) {
         return Optional.ofNullable(opening.get(card));
-    }
-
-    private void stored(int place, Item item) {
-        item.card().ifPresent(card -> cards.put(place, card));
     }
 
     private void patient(int place, Item item) {
@@ -213,12 +192,17 @@ public final class BundleCards {
         return patient.sent().tree().path("birthDate").asText("");
     }
 
-    private void attempt(int place, Supplier<Optional<CardId>> search) {
-        try {
-            search.get().ifPresent(card -> cards.put(place, card));
-        } catch (ProblemException nobody) {
-            unknown.put(place, nobody);
-        }
+    /** Looks for the card of each entry of which nobody has said yet whose it is. */
+    private void attempt(Function<JsonNode, Optional<CardId>> search) {
+        items.forEach((place, item) -> {
+            try {
+                if (isOpen(place)) {
+                    search.apply(item.sent().tree()).ifPresent(card -> cards.put(place, card));
+                }
+            } catch (ProblemException nobody) {
+                unknown.put(place, nobody);
+            }
+        });
     }
 
     /** Entries that name nobody go where those are to which they refer, else where others refer to them. */
@@ -232,11 +216,7 @@ public final class BundleCards {
         });
         reach(loose, Set.copyOf(cards.keySet()));
         Set<Integer> placed = Set.copyOf(cards.keySet());
-        items.forEach((place, item) -> {
-            if (isOpen(place)) {
-                attempt(place, () -> subjects.involved(item.sent().tree()));
-            }
-        });
+        attempt(subjects::involved);
         reach(
                 loose,
                 cards.keySet().stream().filter(place -> !placed.contains(place)).toList());

@@ -172,12 +172,11 @@ public final class BundlePlanner {
             throw NotSupported.delete(entry.type()).exception();
         }
         if (!Set.of("POST", "PUT").contains(entry.method())) {
-            throw Problem.of(
-                            405,
-                            "method-not-allowed",
-                            "Method not supported in a Bundle",
-                            "A Bundle supports GET, POST, PUT and PATCH.")
-                    .exception();
+            throw new ProblemException(
+                    405,
+                    "method-not-allowed",
+                    "Method not supported in a Bundle",
+                    "A Bundle supports GET, POST, PUT and PATCH.");
         }
         NotSupported.requireSupported(entry.type());
         if (entry.condition().isPresent()) {
@@ -347,8 +346,7 @@ public final class BundlePlanner {
 
     private void requireWrite(Draft draft) {
         if (!written.test(draft.entry.type())) {
-            throw Problems.forbidden(self + " may not write resources of this type.")
-                    .exception();
+            throw Problems.forbidden(self + " may not write resources of this type.");
         }
         boolean update = draft.entry.isUpdate() || draft.found.known().isPresent();
         ReadAccess.of(resources, bundle.sender().caller(), update ? Permission.UPDATE : Permission.CREATE)

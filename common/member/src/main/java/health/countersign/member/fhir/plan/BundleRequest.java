@@ -8,6 +8,7 @@ import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.submit.JsonSlices;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import java.util.List;
 import java.util.Optional;
@@ -115,8 +116,7 @@ public record BundleRequest(Sender sender, Kind kind, String text, List<Entry> e
         String savedId() {
             String[] parts = url.split("[/?]", 3);
             if (parts.length < 2 || parts[1].isEmpty()) {
-                throw Problems.malformed("The URL must have a type and an id, such as Patient/123.")
-                        .exception();
+                throw Problems.malformed("The URL must have a type and an id, such as Patient/123.");
             }
             return parts[1];
         }
@@ -130,8 +130,7 @@ public record BundleRequest(Sender sender, Kind kind, String text, List<Entry> e
             wrong.ifPresent(problem -> {
                 throw problem.exception();
             });
-            return resource.orElseThrow(
-                    () -> Problems.malformed("The entry has no resource.").exception());
+            return resource.orElseThrow(() -> Problems.malformed("The entry has no resource."));
         }
     }
 
@@ -150,6 +149,19 @@ public record BundleRequest(Sender sender, Kind kind, String text, List<Entry> e
         return new BundleRequest(sender, Kind.SINGLE, text, List.of(entry));
     }
 
+    /** The JSON of a request. */
+    public static JsonNode parsed(byte[] body) {
+        try {
+            return FhirJson.read(body);
+        } catch (MalformedException noJson) {
+            throw malformed(noJson);
+        }
+    }
+
+    private static ProblemException malformed(MalformedException noJson) {
+        return Problems.malformed("The request body is not valid JSON: " + noJson.getMessage() + ".");
+    }
+
     /** Reads a Bundle. */
     public static BundleRequest read(Sender sender, byte[] body) {
         try {
@@ -158,13 +170,11 @@ public record BundleRequest(Sender sender, Kind kind, String text, List<Entry> e
             boolean transaction = type.equals("transaction");
             if (!bundle.path("resourceType").asText().equals("Bundle") || !(transaction || type.equals("batch"))) {
                 throw Problems.malformed(
-                                "Send a Bundle of type batch or transaction, or a single resource to [base]/[type].")
-                        .exception();
+                        "Send a Bundle of type batch or transaction, or a single resource to [base]/[type].");
             }
             JsonNode entries = bundle.path(ENTRY);
             if (entries.size() > MOST) {
-                throw Problems.malformed("A Bundle can have at most " + MOST + " entries.")
-                        .exception();
+                throw Problems.malformed("A Bundle can have at most " + MOST + " entries.");
             }
             List<byte[]> bytes = entries.isArray()
                     ? JsonSlices.elements(JsonSlices.fields(body).get(ENTRY))
@@ -179,16 +189,14 @@ public record BundleRequest(Sender sender, Kind kind, String text, List<Entry> e
                                     .orNamed(text + " " + place))
                             .toList());
         } catch (MalformedException noJson) {
-            throw Problems.malformed("The request body is not valid JSON: " + noJson.getMessage() + ".")
-                    .exception();
+            throw malformed(noJson);
         }
     }
 
     private static Entry entry(int place, JsonNode entry, byte[] bytes, String baseUrl) {
         JsonNode request = entry.path("request");
         if (!request.path("method").isTextual() || !request.path("url").isTextual()) {
-            throw Problems.malformed("Bundle.entry[" + place + "] has no request with a method and a url.")
-                    .exception();
+            throw Problems.malformed("Bundle.entry[" + place + "] has no request with a method and a url.");
         }
         String url = request.path("url").textValue();
         String relative = url.startsWith(baseUrl + "/") ? url.substring(baseUrl.length()) : url;

@@ -11,7 +11,7 @@ import health.countersign.member.store.entry.Resource;
 import health.countersign.member.store.entry.Resources;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.ArrayList;
@@ -65,8 +65,7 @@ public final class ConditionalWrite {
         parameters.sort(Comparator.comparing(Map.Entry<String, String>::getKey).thenComparing(Map.Entry::getValue));
         SearchQuery query = new SearchQuery.Reader(type, false).read(parameters);
         if (query.isOpen()) {
-            throw Problems.malformed("The condition must be a search, such as identifier=system|value.")
-                    .exception();
+            throw Problems.malformed("The condition must be a search, such as identifier=system|value.");
         }
         // a smaller page would hide a second match
         return new SearchQuery(
@@ -92,9 +91,8 @@ public final class ConditionalWrite {
                 .find(query)
                 .matches();
         if (found.size() > 1) {
-            throw Problem.of(
-                            412, "several-matches", "Multiple matches", "The condition matches more than one resource.")
-                    .exception();
+            throw new ProblemException(
+                    412, "several-matches", "Multiple matches", "The condition matches more than one resource.");
         }
         return found.stream().map(ResourceSearch.Match::resource).findFirst();
     }

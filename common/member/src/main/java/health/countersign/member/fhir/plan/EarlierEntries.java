@@ -3,7 +3,6 @@ package health.countersign.member.fhir.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.member.fhir.person.People;
-import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.review.resource.SameEntry;
 import health.countersign.member.store.entry.Resource;
 import health.countersign.member.store.entry.Resources;
@@ -26,7 +25,7 @@ final class EarlierEntries {
 
     EarlierEntries(Resources resources, CardId card, String type) {
         for (Resource there : resources.ofCard(card, type)) {
-            JsonNode tree = FhirJson.read(resources.content(there).body().array());
+            JsonNode tree = resources.tree(there);
             Named named = new Named(there, tree);
             ids.put(there.id(), named);
             contents.computeIfAbsent(EntryContent.withoutReferences(tree), key -> new ArrayList<>())

@@ -109,7 +109,7 @@ final class EntryIdentity {
         String type = draft.entry.type();
         return source.isStrong()
                 || (entries.undecided(card, type, id, self)
-                                .map(waiting -> FhirJson.read(waiting.body().array()))
+                                .map(waiting -> FhirJson.read(waiting.body()))
                                 .filter(waiting -> !isSame(source, draft.tree(), waiting))
                                 .isEmpty()
                         && resources
@@ -132,7 +132,7 @@ final class EntryIdentity {
 
     /** What others wrote is the same only if it says the same, unless only they can write it. */
     private boolean isSame(SourceId source, JsonNode sent, Resource there) {
-        JsonNode known = tree(there);
+        JsonNode known = resources.tree(there);
         return (isSame(source, sent, known) && (!written.test(there.type()) || isOurs(there)))
                 || EntryContent.withoutReferences(sent).equals(EntryContent.withoutReferences(known));
     }
@@ -152,9 +152,5 @@ final class EntryIdentity {
                         .filter(there -> !taken.containsKey(key(card, type, there.id())))
                         .filter(there -> isSame(source, draft.tree(), there))
                         .findFirst();
-    }
-
-    private JsonNode tree(Resource resource) {
-        return FhirJson.read(resources.content(resource).body().array());
     }
 }

@@ -11,6 +11,7 @@ import health.countersign.member.store.entry.Resource;
 import health.countersign.member.store.entry.Resources;
 import health.countersign.member.store.entry.Resources.Content;
 import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -47,7 +48,7 @@ final class NextVersion {
     }
 
     private static JsonNode tree(Content version) {
-        return FhirJson.read(version.body().array());
+        return FhirJson.read(version.body());
     }
 
     /** @param sourced whether the address in the entry counts; earlier versions of this program put one there */
@@ -112,35 +113,34 @@ final class NextVersion {
         Content current = versions.get(0);
         if (seen.isEmpty()) {
             if (!current.author().equals(self)) {
-                throw with(
-                                current.change(),
-                                Problem.of(
-                                        428,
-                                        "base-missing",
-                                        "Version required",
-                                        "Another organization wrote the current version. Read it, and send it in"
-                                                + " If-Match."))
-                        .exception();
+                throw conflict(
+                        current,
+                        Problem.of(
+                                428,
+                                "base-missing",
+                                "Version required",
+                                "Another organization wrote the current version. Read it, and send it in"
+                                        + " If-Match."));
             }
             return Optional.empty();
         }
         Matcher etag = ETAG.matcher(seen.get());
         if (!seen.get().strip().equals("*")
                 && !(etag.matches() && etag.group(1).equals(current.change().hex()))) {
-            throw with(
-                            current.change(),
-                            Problem.of(
-                                    412,
-                                    "stale",
-                                    "Version conflict",
-                                    "The resource has changed since you read it. Read it again, reapply your change"
-                                            + " and save it."))
-                    .exception();
+            throw conflict(
+                    current,
+                    Problem.of(
+                            412,
+                            "stale",
+                            "Version conflict",
+                            "The resource has changed since you read it. Read it again, reapply your change"
+                                    + " and save it."));
         }
         return Optional.of(current.change());
     }
 
-    private static Problem with(ChangeId current, Problem problem) {
-        return FhirAnswer.with(problem, "etag", FhirAnswer.etag(current));
+    private static ProblemException conflict(Content current, Problem problem) {
+        return FhirAnswer.with(problem, "etag", FhirAnswer.etag(current.change()))
+                .exception();
     }
 }

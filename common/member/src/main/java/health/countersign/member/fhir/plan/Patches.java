@@ -69,8 +69,7 @@ public final class Patches {
     private Entry update(Entry entry, Optional<Placement> decided) {
         NotSupported.requireSupported(entry.type());
         if (!access.may(entry.type())) {
-            throw Problems.forbidden("A patch needs a scope to read this type, beside one to update it.")
-                    .exception();
+            throw Problems.forbidden("A patch needs a scope to read this type, beside one to update it.");
         }
         Optional<ChangeId> base = decided.flatMap(Placement::base);
         Resource resource =
@@ -88,11 +87,10 @@ public final class Patches {
                                 .filter(version ->
                                         base.map(version.change()::equals).orElse(true))
                                 .findFirst()
-                                .orElseThrow(() -> Problems.notFound().exception()));
+                                .orElseThrow(Problems::notFound));
         if (!updated.add(before.path())) {
             throw Problems.malformed(
-                            "Another entry of the Bundle changes this resource too. Send one patch with all changes.")
-                    .exception();
+                    "Another entry of the Bundle changes this resource too. Send one patch with all changes.");
         }
         return new Entry(
                 entry.fullUrl(),
@@ -116,7 +114,7 @@ public final class Patches {
                                     .find(session)
                             : resources.find(type, known.orElseGet(entry::savedId)))
                     .filter(access::may);
-            return found.orElseThrow(() -> Problems.notFound().exception());
+            return found.orElseThrow(Problems::notFound);
         } finally {
             // that there is none, or several, is learned too
             reads.add(new Read(
@@ -129,7 +127,7 @@ public final class Patches {
             return Patch.apply(patch, before.json().getBytes(StandardCharsets.UTF_8));
         } catch (PatchException failed) {
             throw (failed.isMalformed()
-                            ? Problems.malformed(failed.getMessage())
+                            ? Problems.malformed(failed.getMessage()).problem()
                             : Problem.of(422, "patch-failed", "Patch not applicable", failed.getMessage()))
                     .exception();
         }

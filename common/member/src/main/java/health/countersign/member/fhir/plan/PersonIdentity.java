@@ -18,7 +18,7 @@ import health.countersign.member.store.entry.PatientIndex;
 import health.countersign.member.store.entry.PatientKey;
 import health.countersign.member.store.entry.Resources;
 import health.countersign.member.store.proposal.Proposals;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -99,17 +99,14 @@ public final class PersonIdentity {
 
     private Stream<Known> patients(CardId card) {
         return Stream.concat(
-                resources.ofCard(card, PATIENT).stream()
-                        .map(there -> new Known(
-                                there.id(),
-                                FhirJson.read(resources.content(there).body().array()))),
+                resources.ofCard(card, PATIENT).stream().map(there -> new Known(there.id(), resources.tree(there))),
                 patients(entries.proposed(card, true)));
     }
 
     private static Stream<Known> patients(List<Stored> entries) {
         return entries.stream()
                 .filter(entry -> entry.type().equals(PATIENT))
-                .map(entry -> new Known(entry.id(), FhirJson.read(entry.body().array())));
+                .map(entry -> new Known(entry.id(), FhirJson.read(entry.body())));
     }
 
     /**
@@ -144,13 +141,12 @@ public final class PersonIdentity {
                 .flatMap(change -> patients(entries.of(change)))
                 .anyMatch(known -> isPerson(source, patient, known) || SamePerson.byNumber(known.tree(), patient));
         if (waits) {
-            throw Problem.of(
+            throw new ProblemException(
                             503,
                             "patient-undecided",
                             "Patient not confirmed yet",
                             "Other organizations have not confirmed this Patient yet. Repeat the request later.")
-                    .retry()
-                    .exception();
+                    .retry();
         }
     }
 }

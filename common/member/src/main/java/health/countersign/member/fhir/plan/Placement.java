@@ -7,12 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.member.fhir.response.FhirAnswer;
 import health.countersign.member.review.resource.FhirJson;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.StreamSupport;
 
 /**
  * What was decided for one entry of a Bundle. It is kept while the Bundle's changes are under way, so that the same
@@ -68,11 +66,13 @@ public record Placement(
     public static Bytes bytes(List<Placement> placements) {
         ArrayNode entries = JSON.arrayNode();
         placements.forEach(placement -> entries.add(placement.tree()));
-        return Bytes.of(FhirAnswer.bytes(JSON.objectNode().set("entries", entries)));
+        return Bytes.of(FhirJson.bytes(JSON.objectNode().set("entries", entries)));
     }
 
     public static List<Placement> read(Bytes bytes) {
-        return StreamSupport.stream(FhirJson.read(bytes.array()).path("entries").spliterator(), false)
+        return FhirJson.read(bytes.array())
+                .path("entries")
+                .valueStream()
                 .map(Placement::of)
                 .toList();
     }

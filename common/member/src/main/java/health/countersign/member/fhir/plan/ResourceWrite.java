@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 public record ResourceWrite(
         CardId card, boolean opens, Content.Entry entry, JsonNode resource, Optional<ChangeId> base) {
     /** How long others may take to decide; until then it is proposed again if nobody answers. */
-    private static final Duration DEADLINE = Duration.ofDays(1);
+    public static final Duration DEADLINE = Duration.ofDays(1);
 
     /** One change with all these entries, which are of one card and section. */
     public static Submission submission(List<ResourceWrite> writes, String reason) {
@@ -43,6 +43,7 @@ public record ResourceWrite(
                 List.of(),
                 bases,
                 Set.of(),
-                DEADLINE);
+                DEADLINE,
+                Optional.empty());
     }
 }

@@ -1,12 +1,13 @@
 package health.countersign.member.fhir.plan;
 
+import static health.countersign.member.fhir.plan.BundleRequest.parsed;
+
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.MalformedException;
 import health.countersign.fhir.JsonEdits;
 import health.countersign.fhir.StructureCheck;
 import health.countersign.fhir.Subset;
@@ -17,11 +18,10 @@ import health.countersign.member.fhir.plan.BundleRequest.Entry;
 import health.countersign.member.fhir.plan.BundleRequest.Sender;
 import health.countersign.member.fhir.response.Issue;
 import health.countersign.member.fhir.response.Renderer;
-import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.review.resource.FoundReference;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.ledger.Changes;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import java.util.List;
 import java.util.Set;
@@ -58,23 +58,20 @@ final class ResourceWriteReader {
         byte[] body = entry.body();
         JsonNode tree = parsed(body);
         if (!tree.path("resourceType").asText("").equals(entry.type())) {
-            throw Problems.malformed("The body's resourceType is not " + entry.type() + ".")
-                    .exception();
+            throw Problems.malformed("The body's resourceType is not " + entry.type() + ".");
         }
         if (entry.isUpdate()
                 && entry.condition().isEmpty()
                 && !tree.path("id").asText("").equals(entry.savedId())) {
-            throw Problems.malformed("The id in the body differs from the id in the URL.")
-                    .exception();
+            throw Problems.malformed("The id in the body differs from the id in the URL.");
         }
         if (Subset.isPart(tree)) {
-            throw Problem.of(
-                            422,
-                            "subsetted",
-                            "Incomplete resource",
-                            "The resource was read with _summary or _elements, and saving it would lose the rest."
-                                    + " Read all of it, or send a PATCH.")
-                    .exception();
+            throw new ProblemException(
+                    422,
+                    "subsetted",
+                    "Incomplete resource",
+                    "The resource was read with _summary or _elements, and saving it would lose the rest."
+                            + " Read all of it, or send a PATCH.");
         }
         List<ValidationIssue> issues =
                 sender.lenient() ? List.of() : StructureCheck.r4().check(tree);
@@ -90,15 +87,6 @@ final class ResourceWriteReader {
         });
         byte[] relative = edits.apply(body);
         return new Sent(entry.type(), edits.isEmpty() ? tree : parsed(relative), Bytes.of(relative));
-    }
-
-    private static JsonNode parsed(byte[] body) {
-        try {
-            return FhirJson.read(body);
-        } catch (MalformedException noJson) {
-            throw Problems.malformed("The request body is not valid JSON: " + noJson.getMessage() + ".")
-                    .exception();
-        }
     }
 
     private static void references(JsonNode tree, JsonEdits edits, UnaryOperator<String> rewriting) {

@@ -17,19 +17,14 @@ import health.countersign.platform.http.Problem;
 import java.time.Instant;
 import java.util.List;
 
-/** Writes the answers to the requests of a Bundle, each an entry of its own. */
-public final class ResponseEntries {
-    private final String baseUrl;
-    private final boolean shared;
-
+/**
+ * Writes the answers to the requests of a Bundle, each an entry of its own.
+ *
+ * @param shared whether locations have names that every organization's server answers
+ */
+public record ResponseEntries(String baseUrl, boolean shared) {
     public ResponseEntries(String baseUrl) {
         this(baseUrl, false);
-    }
-
-    /** @param shared whether locations have names that every organization's server answers */
-    ResponseEntries(String baseUrl, boolean shared) {
-        this.baseUrl = baseUrl;
-        this.shared = shared;
     }
 
     public ObjectNode written(Written written) {

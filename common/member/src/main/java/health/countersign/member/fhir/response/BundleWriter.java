@@ -10,15 +10,13 @@ import java.time.Instant;
 public final class BundleWriter {
     private final String baseUrl;
     private final ObjectNode bundle = JsonNodeFactory.instance.objectNode();
-    private final ArrayNode links;
+    private final ArrayNode links = JsonNodeFactory.instance.arrayNode();
     private final ArrayNode entries = JsonNodeFactory.instance.arrayNode();
     private long length;
 
     public BundleWriter(String baseUrl, String type) {
         this.baseUrl = baseUrl;
-        bundle.put("resourceType", "Bundle");
-        bundle.put("type", type);
-        this.links = JsonNodeFactory.instance.arrayNode();
+        bundle.put("resourceType", "Bundle").put("type", type);
     }
 
     /** Adds a link to a path with parameters, below the address of this server. */
@@ -33,10 +31,9 @@ public final class BundleWriter {
     /** Adds an entry; the caller says more in it. */
     private ObjectNode add(Rendered resource) {
         length += resource.json().length();
-        ObjectNode entry = entries.addObject();
-        entry.put("fullUrl", baseUrl + "/" + resource.path());
-        entry.putRawValue("resource", new RawValue(resource.json()));
-        return entry;
+        return entries.addObject()
+                .put("fullUrl", baseUrl + "/" + resource.path())
+                .putRawValue("resource", new RawValue(resource.json()));
     }
 
     public void addFound(Rendered resource, String mode) {

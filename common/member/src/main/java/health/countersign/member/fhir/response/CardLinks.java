@@ -5,8 +5,6 @@ import health.countersign.fhir.search.Criterion;
 import health.countersign.member.review.resource.FhirReference;
 import health.countersign.member.store.entry.Resource;
 import health.countersign.member.store.entry.Resources;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -70,14 +68,9 @@ public final class CardLinks {
     /** What a reference such as {@code Practitioner?identifier=system|value} searches for. */
     public static Optional<String> identifier(String text) {
         Matcher matcher = BY_IDENTIFIER.matcher(text);
-        if (!matcher.matches()) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(URLDecoder.decode(matcher.group(1).replace("+", "%2B"), StandardCharsets.UTF_8));
-        } catch (IllegalArgumentException notEscaped) {
-            return Optional.of(matcher.group(1));
-        }
+        return matcher.matches()
+                ? Optional.of(FhirReference.decoded(matcher.group(1).replace("+", "%2B")))
+                : Optional.empty();
     }
 
     /** Whether a reference to something that is not on this card would be taken for an entry of another card. */

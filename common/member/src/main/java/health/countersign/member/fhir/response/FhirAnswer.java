@@ -1,10 +1,9 @@
 package health.countersign.member.fhir.response;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ChangeId;
+import health.countersign.member.review.resource.FhirJson;
 import health.countersign.platform.http.Answer;
 import health.countersign.platform.http.Gzip;
 import health.countersign.platform.http.Problem;
@@ -24,20 +23,11 @@ import java.util.Optional;
 public final class FhirAnswer {
     static final String CONTENT_TYPE = "application/fhir+json;charset=utf-8";
     private static final String HEADER = "header ";
-    private static final JsonMapper JSON = new JsonMapper();
 
     private FhirAnswer() {}
 
-    public static byte[] bytes(JsonNode tree) {
-        try {
-            return JSON.writeValueAsBytes(tree);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree of JSON is JSON", e);
-        }
-    }
-
     public static Answer of(int status, JsonNode tree) {
-        return of(status, bytes(tree));
+        return of(status, FhirJson.bytes(tree));
     }
 
     public static Answer of(int status, byte[] json) {

@@ -4,6 +4,7 @@ import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchTable;
 import health.countersign.member.review.resource.SectionTable;
 import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,12 +20,11 @@ public final class NotSupported {
     /** Fails for a resource type that this server does not have. */
     public static void requireSupported(String type) {
         if (!SectionTable.r4().supports(type)) {
-            throw Problem.of(
-                            404,
-                            "type-unsupported",
-                            "Resource type not supported",
-                            "This server does not support this resource type. See /fhir/metadata.")
-                    .exception();
+            throw new ProblemException(
+                    404,
+                    "type-unsupported",
+                    "Resource type not supported",
+                    "This server does not support this resource type. See /fhir/metadata.");
         }
     }
 

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
-import health.countersign.domain.MalformedException;
 import health.countersign.fhir.JsonEdits;
 import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.review.resource.FhirReference;
@@ -21,7 +20,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.StreamSupport;
 
 /**
  * Writes entries as FHIR clients get them: with the ids and versions that they have on this server, and with references
@@ -58,23 +56,21 @@ public final class Renderer {
 
     public Rendered render(Resource resource, Content content) {
         byte[] body = content.body().array();
+        byte[] shown = FhirJson.readable(body)
+                .map(tree -> edits(resource, content, tree).apply(body))
+                .orElse(body);
         return new Rendered(
                 resource.type(),
                 resource.name(),
                 resource.card(),
                 content.change(),
                 content.changed(),
-                new String(edits(resource, content, body).apply(body), StandardCharsets.UTF_8));
+                new String(shown, StandardCharsets.UTF_8));
     }
 
-    private JsonEdits edits(Resource resource, Content content, byte[] body) {
+    private JsonEdits edits(Resource resource, Content content, JsonNode tree) {
         JsonEdits edits = new JsonEdits();
-        JsonNode tree;
-        try {
-            tree = FhirJson.read(body);
-        } catch (MalformedException signedSo) {
-            return edits;
-        }
+
         if (!resource.name().equals(resource.id())) {
             edits.replace("/id", resource.name());
         }
@@ -105,8 +101,7 @@ public final class Renderer {
 
     private static void tag(ObjectNode own, JsonNode meta, String code, String display) {
         own.putArray("tag")
-                .addAll(StreamSupport.stream(meta.path("tag").spliterator(), false)
-                        .toList())
+                .addAll(meta.path("tag").valueStream().toList())
                 .addObject()
                 .put("system", STATES)
                 .put("code", code)
@@ -152,7 +147,7 @@ public final class Renderer {
             return;
         }
         switch (reference.kind()) {
-            case CONDITIONAL -> byIdentifier(edits, found, holder, identifier(text));
+            case CONDITIONAL -> byIdentifier(edits, found, holder, CardLinks.identifier(text));
             case LOCAL -> {
                 if (reference.type().isEmpty()) {
                     byIdentifier(edits, found, holder, Optional.of(UUIDS + "|" + reference.id()));
@@ -162,10 +157,6 @@ public final class Renderer {
             }
             default -> {}
         }
-    }
-
-    private static Optional<String> identifier(String text) {
-        return CardLinks.identifier(text);
     }
 
     /** A reference that no server could follow says instead by which number its target is known. */

@@ -23,7 +23,7 @@ record Cursor(List<String> keys) {
     }
 
     static ProblemException foreign() {
-        return Problems.malformed("'_cursor' belongs to another search.").exception();
+        return Problems.malformed("'_cursor' belongs to another search.");
     }
 
     @Override

@@ -71,7 +71,7 @@ public final class FhirReader {
 
     /** What is not here may be on its way. */
     private ProblemException missing(String type, String name) {
-        Problem problem = Problems.notFound();
+        Problem problem = Problems.notFound().problem();
         List<Gap> lacking = access.only(type).isPresent() ? List.of() : gaps.of(type, name);
         Issue first = new Issue(Issue.type(problem.status()), problem.code(), problem.detail(), Optional.empty());
         return (lacking.isEmpty()
@@ -94,11 +94,7 @@ public final class FhirReader {
                 .filter(content -> content.change().hex().equals(version))
                 .findFirst()
                 .map(content -> renderer.render(resource, content))
-                .orElseThrow(() -> Problems.notFound().exception());
-    }
-
-    public Rendered render(Resource resource) {
-        return renderer.render(resource);
+                .orElseThrow(Problems::notFound);
     }
 
     /** The versions that a committed change made. */
@@ -109,10 +105,6 @@ public final class FhirReader {
                 .toList();
     }
 
-    private static List<ChangeId> places(List<Content> versions) {
-        return versions.stream().map(Content::change).toList();
-    }
-
     private void require(String type) {
         access.require(type);
         horizon.require(type);
@@ -120,10 +112,7 @@ public final class FhirReader {
 
     private Resource existing(String type, String name) {
         require(type);
-        return resources
-                .find(type, name)
-                .filter(access::may)
-                .orElseThrow(() -> Problems.notFound().exception());
+        return resources.find(type, name).filter(access::may).orElseThrow(Problems::notFound);
     }
 
     /** All versions, the newest first. */
@@ -149,8 +138,8 @@ public final class FhirReader {
     }
 
     private static int place(List<Content> versions, Cursor after) {
-        int place = places(versions).stream()
-                .map(ChangeId::hex)
+        int place = versions.stream()
+                .map(version -> version.change().hex())
                 .toList()
                 .indexOf(after.keys().get(0));
         if (place < 0) {

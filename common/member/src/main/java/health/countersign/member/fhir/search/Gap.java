@@ -1,7 +1,5 @@
 package health.countersign.member.fhir.search;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Section;
 import health.countersign.member.fhir.response.Issue;
@@ -9,6 +7,7 @@ import health.countersign.member.fhir.response.OutcomeForm;
 import health.countersign.member.store.ledger.PartialCards.Why;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -46,24 +45,12 @@ public record Gap(String type, String code, String text) {
     }
 
     Issue issue() {
-        return new Issue(type, code, text, java.util.Optional.empty());
+        return new Issue(type, code, text, Optional.empty());
     }
 
     /** As clients get them beside what was found. */
     public static ObjectNode outcome(List<Gap> gaps) {
-        ObjectNode outcome = JsonNodeFactory.instance.objectNode().put("resourceType", "OperationOutcome");
-        ArrayNode issues = outcome.putArray("issue");
-        gaps.forEach(gap -> {
-            ObjectNode issue = issues.addObject().put("severity", "warning").put("code", gap.type());
-            issue.putObject("details")
-                    .put("text", gap.text())
-                    .putArray("coding")
-                    .addObject()
-                    .put("system", OutcomeForm.CODES)
-                    .put("code", gap.code());
-            issue.put("diagnostics", gap.text());
-        });
-        return outcome;
+        return OutcomeForm.warnings(gaps.stream().map(Gap::issue).toList());
     }
 
     /** The same for an answer that is one resource, in a header. */

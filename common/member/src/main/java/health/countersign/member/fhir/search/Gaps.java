@@ -28,22 +28,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what an answer lacks: what is not decided, cannot be read, or is in a section that is closed here. */
-final class Gaps {
+record Gaps(Session session, Horizon horizon) {
     private static final String PATIENT = "Patient";
     /** So many are looked at where a search names nobody. */
     private static final int MOST = 200;
-
-    private final Session session;
-    private final MissingContents missing;
-    private final OpenEntries open;
-    private final Horizon horizon;
-
-    Gaps(Session session, Horizon horizon) {
-        this.session = session;
-        this.missing = new MissingContents(session);
-        this.open = new OpenEntries(session);
-        this.horizon = horizon;
-    }
 
     /** Of a search for a type, and of what comes along with its matches. */
     List<Gap> of(SearchQuery query, Found found) {
@@ -105,7 +93,8 @@ final class Gaps {
     List<Gap> of(Resource resource) {
         Section section = SectionTable.r4().sectionOf(resource.type());
         Lack lack = new Lack();
-        lack.unreadable(missing.of(resource.card()).stream().filter(each -> each.section() == section));
+        lack.unreadable(
+                new MissingContents(session).of(resource.card()).stream().filter(each -> each.section() == section));
         partial(lack, resource.card(), section);
         lack.undecided(undecided(resource.card(), section)
                 .filter(change -> change.entry()
@@ -136,7 +125,7 @@ final class Gaps {
             return;
         }
         for (CardId card : cards) {
-            lack.unreadable(missing.of(card).stream().filter(each -> each.section() == section));
+            lack.unreadable(new MissingContents(session).of(card).stream().filter(each -> each.section() == section));
             lack.undecided(undecided(card, section).filter(wanted));
             partial(lack, card, section);
         }
@@ -158,12 +147,13 @@ final class Gaps {
     /** Also those that ended because nobody decided them in time: their authors may propose them again. */
     private Stream<Open> undecided(CardId card, Section section) {
         return Stream.concat(
-                open.of(card, section).stream(),
-                open.ended(card, section).stream()
-                        .filter(ended -> new Proposals(session)
-                                .find(ended.change())
-                                .filter(proposal -> Undecided.ended(session, proposal))
-                                .isPresent()));
+                new OpenEntries(session).of(card, section).stream(),
+                new OpenEntries(session)
+                        .ended(card, section).stream()
+                                .filter(ended -> new Proposals(session)
+                                        .find(ended.change())
+                                        .filter(proposal -> Undecided.ended(session, proposal))
+                                        .isPresent()));
     }
 
     /** Whoever is asked for and not known may be a Patient that is not decided or cannot be read. */
@@ -182,9 +172,9 @@ final class Gaps {
 
     private void anywhere(Lack lack, String type, Predicate<Resource> wanted) {
         Section section = SectionTable.r4().sectionOf(type);
-        lack.unreadable(missing.of(section, MOST).stream());
-        lack.undecided(among(open.of(section, type, MOST), wanted));
-        lack.undecided(among(open.expired(section, type, MOST), wanted));
+        lack.unreadable(new MissingContents(session).of(section, MOST).stream());
+        lack.undecided(among(new OpenEntries(session).of(section, type, MOST), wanted));
+        lack.undecided(among(new OpenEntries(session).expired(section, type, MOST), wanted));
     }
 
     /** Where there are more than were looked at, what is wanted may be among them. */

@@ -19,13 +19,9 @@ import java.util.function.UnaryOperator;
  */
 public record Horizon(Predicate<Section> reads, boolean behind, boolean left, UnaryOperator<String> names) {
     /** Of whoever looks at what it has just written itself. */
-    public static final Horizon ALL = new Horizon(section -> true, false);
+    public static final Horizon ALL = new Horizon(section -> true, false, false, id -> id);
 
     private static final String ABOUT_ALL = "Provenance";
-
-    public Horizon(Predicate<Section> reads, boolean behind) {
-        this(reads, behind, false, id -> id);
-    }
 
     public static Horizon of(MemberIdentity self, boolean behind) {
         return new Horizon(
@@ -42,8 +38,7 @@ public record Horizon(Predicate<Section> reads, boolean behind, boolean left, Un
     void require(String type) {
         if (!reads(type)) {
             throw Problems.forbidden("This organization does not read the section %s, to which %s belongs."
-                            .formatted(SectionTable.r4().sectionOf(type), type))
-                    .exception();
+                    .formatted(SectionTable.r4().sectionOf(type), type));
         }
     }
 

@@ -3,7 +3,6 @@ package health.countersign.member.fhir.search;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchTable;
-import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.store.entry.JoinedCards;
 import health.countersign.member.store.entry.Resource;
 import health.countersign.member.store.entry.Resources;
@@ -63,9 +62,7 @@ final class LatestObservations {
     }
 
     private String text(Resource observation) {
-        return FhirJson.read(resources.content(observation).body().array())
-                .at("/code/text")
-                .asText();
+        return resources.tree(observation).at("/code/text").asText();
     }
 
     private static Stream<Resource> latest(List<Resource> kind, int most) {

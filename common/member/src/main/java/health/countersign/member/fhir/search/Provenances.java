@@ -17,22 +17,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Tells FHIR clients who made, approved and sealed a change: as a Provenance with the id of the change. */
-final class Provenances {
+record Provenances(Session session, ReadAccess access, Horizon horizon) {
     private static final String TYPE = "Provenance";
     private static final String SYSTEM = "https://countersign.health/";
     private static final String ROLES = "http://terminology.hl7.org/CodeSystem/provenance-participant-type";
-
-    private final Horizon horizon;
-    private final Changes changes;
-    private final Resources resources;
-    private final ReadAccess access;
-
-    Provenances(Session session, ReadAccess access, Horizon horizon) {
-        this.horizon = horizon;
-        this.changes = new Changes(session);
-        this.resources = new Resources(session);
-        this.access = access;
-    }
 
     /** Whether a search asks for them with what it finds. */
     static boolean isWanted(Include include) {
@@ -45,7 +33,7 @@ final class Provenances {
     /** The changes that made these versions, each once. */
     List<Rendered> of(List<Resource> page) {
         return page.stream()
-                .map(resources::change)
+                .map(new Resources(session)::change)
                 .distinct()
                 .flatMap(change -> named(TYPE, change.hex()).stream())
                 .toList();
@@ -56,10 +44,11 @@ final class Provenances {
         if (!type.equals(TYPE) || !name.matches("[0-9a-f]{64}")) {
             return Optional.empty();
         }
-        return changes.find(new ChangeId(name)).flatMap(change -> {
-            List<Resource> targets = resources.changedBy(change.evidence().id()).stream()
-                    .filter(access::may)
-                    .toList();
+        return new Changes(session).find(new ChangeId(name)).flatMap(change -> {
+            List<Resource> targets = new Resources(session)
+                    .changedBy(change.evidence().id()).stream()
+                            .filter(access::may)
+                            .toList();
             return targets.isEmpty() ? Optional.empty() : Optional.of(render(change, targets));
         });
     }
@@ -67,7 +56,7 @@ final class Provenances {
     private Rendered render(CommittedChange change, List<Resource> targets) {
         EndorsedChange evidence = change.evidence();
         ChangeId id = evidence.id();
-        long changed = resources.came(id);
+        long changed = new Resources(session).came(id);
         ObjectNode provenance = JsonNodeFactory.instance.objectNode();
         provenance.put("resourceType", TYPE).put("id", id.hex());
         String time = Instant.ofEpochMilli(changed).toString();
@@ -87,7 +76,9 @@ final class Provenances {
                     .put("system", SYSTEM + "approval-basis")
                     .put("code", approval.basis().wire());
         }
-        changes.sealedBy(change.position().transaction()).forEach(sealer -> agent(agents, "attester", sealer));
+        new Changes(session)
+                .sealedBy(change.position().transaction())
+                .forEach(sealer -> agent(agents, "attester", sealer));
         ObjectNode entity = provenance.putArray("entity").addObject().put("role", "source");
         identifier(
                 entity.putObject("what"),

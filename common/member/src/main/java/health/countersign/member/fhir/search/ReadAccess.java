@@ -5,6 +5,7 @@ import health.countersign.member.store.entry.JoinedCards;
 import health.countersign.member.store.entry.Resource;
 import health.countersign.member.store.entry.Resources;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.FhirAccess;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Problems;
 import java.util.Optional;
@@ -22,16 +23,14 @@ public record ReadAccess(Caller caller, Permission permission, Set<CardId> patie
     /** Refuses a caller who may read nothing of this type. */
     public void require(String type) {
         if (!may(type)) {
-            throw Problems.forbidden("The token has no scope to read this type.")
-                    .exception();
+            throw Problems.forbidden("The token has no scope to read this type.");
         }
     }
 
     /** Refuses a caller who may not write this type on this card. */
     public void requireWrite(String type, CardId card) {
         if (!may(type, card)) {
-            throw Problems.forbidden("The token has no scope to write this type.")
-                    .exception();
+            throw Problems.forbidden("The token has no scope to write this type.");
         }
     }
 
@@ -53,9 +52,6 @@ public record ReadAccess(Caller caller, Permission permission, Set<CardId> patie
 
     /** The cards that are open to the caller; empty if all are. */
     Optional<Set<CardId>> only(String type) {
-        return switch (caller.access(permission, type)) {
-            case PATIENT -> Optional.of(patient);
-            default -> Optional.empty();
-        };
+        return caller.access(permission, type) == FhirAccess.PATIENT ? Optional.of(patient) : Optional.empty();
     }
 }

@@ -6,7 +6,6 @@ import health.countersign.fhir.search.SearchKeys;
 import health.countersign.member.store.entry.Resource;
 import health.countersign.member.store.entry.Resource.Version;
 import health.countersign.member.store.entry.Resources;
-import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import java.util.ArrayList;
@@ -24,23 +23,11 @@ import java.util.stream.Collectors;
  * Finds entries: on the cards that the search names, else by the list of keys, else among all of a type in the order of
  * their changes.
  */
-public final class ResourceSearch {
+public record ResourceSearch(Resources resources, ReadAccess access, Horizon horizon, String baseUrl) {
     /** So many are sorted, or looked at for one page. */
     private static final int MOST = 10_000;
 
     private static final int AT_ONCE = 1_000;
-
-    private final Resources resources;
-    private final ReadAccess access;
-    private final SearchPredicates conditions;
-    private final Horizon horizon;
-
-    public ResourceSearch(Resources resources, ReadAccess access, Horizon horizon, String baseUrl) {
-        this.horizon = horizon;
-        this.resources = resources;
-        this.access = access;
-        this.conditions = new SearchPredicates(resources, baseUrl);
-    }
 
     /** One resource, and where the page begins that follows it. */
     public record Match(Resource resource, Cursor place) {}
@@ -96,8 +83,7 @@ public final class ResourceSearch {
             CardSearch search = new CardSearch(resources, query.type().orElseThrow());
             List<Resource> all = cards
                     .orElseThrow(
-                            () -> Problems.malformed("Name a patient, as in $lastn?patient=123&category=vital-signs.")
-                                    .exception())
+                            () -> Problems.malformed("Name a patient, as in $lastn?patient=123&category=vital-signs."))
                     .stream()
                     .flatMap(card -> meeting(search.candidates(card, query.criteria()), wanted).stream())
                     .toList();
@@ -108,6 +94,7 @@ public final class ResourceSearch {
     /** @param finding gets the cards on which alone there can be matches, if that is known, and all conditions */
     private Found find(SearchQuery query, BiFunction<Optional<Set<CardId>>, List<SearchPredicate>, Found> finding) {
         String type = query.type().orElseThrow();
+        SearchPredicates conditions = new SearchPredicates(resources, baseUrl);
         List<SearchPredicate> wanted = new ArrayList<>();
         access.only(type).ifPresent(cards -> wanted.add(SearchPredicate.on(cards)));
         query.criteria().forEach(criterion -> wanted.add(conditions.of(type, criterion)));
@@ -203,12 +190,11 @@ public final class ResourceSearch {
 
     /** @param limit a number, and of what */
     static ProblemException tooWide(String limit) {
-        return Problem.of(
-                        400,
-                        "search-too-wide",
-                        "Search too broad",
-                        "The search would examine more than " + limit + ". Add a patient or other parameters.")
-                .exception();
+        return new ProblemException(
+                400,
+                "search-too-wide",
+                "Search too broad",
+                "The search would examine more than " + limit + ". Add a patient or other parameters.");
     }
 
     private List<Resource> meeting(List<Resource> candidates, List<SearchPredicate> wanted) {

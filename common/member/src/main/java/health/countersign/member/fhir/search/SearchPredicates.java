@@ -20,21 +20,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Turns the criteria of a search into conditions on entries, whose references count on their cards only. */
-final class SearchPredicates {
+record SearchPredicates(Resources resources, String baseUrl) {
     /** All Patients of a card are one person, and all of the card is about that person. */
     private static final Set<String> ABOUT = Set.of("patient", "subject", "beneficiary");
 
     private static final String PATIENT = "Patient";
-
-    private final Resources resources;
-    private final JoinedCards joined;
-    private final String baseUrl;
-
-    SearchPredicates(Resources resources, String baseUrl) {
-        this.resources = resources;
-        this.joined = new JoinedCards(resources);
-        this.baseUrl = baseUrl;
-    }
 
     SearchPredicate of(String type, Criterion criterion) {
         if (criterion.parameter().name().equals("_id") && criterion.modifier().isEmpty()) {
@@ -73,7 +63,7 @@ final class SearchPredicates {
             List<Resource> targets = targets(criterion, text);
             for (Resource target : targets) {
                 if (about && target.type().equals(PATIENT)) {
-                    whole.addAll(joined.of(target.card()));
+                    whole.addAll(new JoinedCards(resources).of(target.card()));
                 } else {
                     addNames(target, texts);
                 }

@@ -1,5 +1,8 @@
 package health.countersign.member.fhir.search;
 
+import static health.countersign.member.review.resource.FhirReference.decoded;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.fhir.search.Chain;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.Filter;
@@ -7,9 +10,7 @@ import health.countersign.fhir.search.SearchException;
 import health.countersign.fhir.search.SearchTable;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
-import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -115,7 +116,7 @@ public record SearchQuery(
     /** A parameter is wrong; its name is repeated only if it looks like one. */
     public static ProblemException invalid(String name, String detail) {
         String shown = name.matches("[\\w:.-]{1,60}") ? "'" + name + "': " : "";
-        return Problems.malformed(shown + detail).exception();
+        return Problems.malformed(shown + detail);
     }
 
     /** The same with a parameter of an operation, which its links must have too. */
@@ -142,7 +143,8 @@ public record SearchQuery(
     public static String text(List<Map.Entry<String, String>> parameters) {
         return parameters.stream()
                 .filter(parameter -> !parameter.getKey().equals(CURSOR))
-                .map(parameter -> encoded(parameter.getKey()) + "=" + encoded(parameter.getValue()))
+                .map(parameter -> URLEncoder.encode(parameter.getKey(), UTF_8) + "="
+                        + URLEncoder.encode(parameter.getValue(), UTF_8))
                 .collect(Collectors.joining("&"));
     }
 
@@ -161,18 +163,6 @@ public record SearchQuery(
                 .filter(part -> !part.isEmpty())
                 .map(part -> decoded(part.replace("+", "%2B")))
                 .toList();
-    }
-
-    public static String decoded(String text) {
-        try {
-            return URLDecoder.decode(text, StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException notEscaped) {
-            return text;
-        }
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
     public static List<String> list(String value) {

@@ -28,6 +28,7 @@ import health.countersign.member.store.proposal.Once;
 import health.countersign.member.store.proposal.Once.MadeException;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
+import health.countersign.platform.InTurn;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
 import io.vertx.core.Future;
@@ -39,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -155,21 +155,12 @@ public final class BundleRun {
     private Future<Void> send(List<List<Integer>> groups) {
         List<Sent> sent = new ArrayList<>();
         List<List<Integer>> again = new ArrayList<>();
-        return inTurn(groups, group -> submit(group, sent))
-                .compose(v -> inTurn(sent, each -> follow(each, again)))
+        return InTurn.each(groups, group -> submit(group, sent))
+                .compose(v -> InTurn.each(sent, each -> follow(each, again)))
                 .compose(v -> {
                     round++;
                     return again.isEmpty() ? Future.succeededFuture() : send(again);
                 });
-    }
-
-    /** One after the other. */
-    public static <T> Future<Void> inTurn(List<T> all, Function<T, Future<Void>> step) {
-        Future<Void> done = Future.succeededFuture();
-        for (T each : all) {
-            done = done.compose(v -> step.apply(each));
-        }
-        return done;
     }
 
     private Future<Void> submit(List<Integer> group, List<Sent> sent) {
@@ -267,7 +258,7 @@ public final class BundleRun {
             return Future.failedFuture(failure);
         }
         if (group.size() > 1 && (exists || isAboutContent(problem))) {
-            return inTurn(halves(group), half -> submit(half, sent));
+            return InTurn.each(halves(group), half -> submit(half, sent));
         }
         if (exists) {
             return exists(group, sent, (ExistsException) failure);
@@ -365,10 +356,9 @@ public final class BundleRun {
                                             .map(resource -> Written.of(resources, resource, part)))
                                     .collect(Collectors.toMap(Written::entry, written -> written));
                 })
-                .map(all -> {
-                    places.forEach(place -> answers.put(place, responses.written(version(place, all), request(place))));
-                    return null;
-                });
+                .onSuccess(all -> places.forEach(
+                        place -> answers.put(place, responses.written(version(place, all), request(place)))))
+                .mapEmpty();
     }
 
     /** What is on several cards was asked for once. */

@@ -21,15 +21,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Looks up what became of changes, and tells refusals as FHIR clients understand them. */
-public final class ChangeOutcomes {
+public record ChangeOutcomes(ProposalReport reports) {
     /** A pointer into an entry of a change. */
     private static final Pattern PLACE = Pattern.compile("/entries/(\\d{1,3})/?(.*)");
-
-    private final ProposalReport reports;
-
-    public ChangeOutcomes(ProposalReport reports) {
-        this.reports = reports;
-    }
 
     ChangeOutcome of(Session session, ChangeId change) {
         if (new Changes(session).committed(change)) {
@@ -40,7 +34,7 @@ public final class ChangeOutcomes {
         if (replacement.isPresent()) {
             return new ChangeOutcome.Replaced(replacement.get());
         }
-        StoredProposal stored = proposal.orElseThrow(() -> Problems.notFound().exception());
+        StoredProposal stored = proposal.orElseThrow(Problems::notFound);
         Optional<StoredProposal> cause =
                 new Groups(session).cause(stored).filter(ended -> !Undecided.isRepeated(session, ended));
         ObjectNode report =

@@ -113,16 +113,14 @@ public final class FhirWriter {
 
     /** What became of a change at this time, in epoch milliseconds, or as soon as it is decided. */
     public Future<ChangeOutcome> follow(ChangeId change, long until) {
-        long left = arrivals.patience(until - clock.millis());
-        Future<Void> arrival = left > 0 ? arrivals.next(change, left) : Future.succeededFuture();
-        return work.read(session -> fates.of(session, change)).compose(fate -> {
-            if (fate instanceof ChangeOutcome.Replaced replaced) {
-                return follow(replaced.by(), until);
-            }
-            return fate instanceof ChangeOutcome.Undecided && left > 0
-                    ? arrival.compose(v -> follow(change, until))
-                    : Future.succeededFuture(fate);
-        });
+        return arrivals.until(
+                        change,
+                        () -> until - clock.millis(),
+                        () -> work.read(session -> fates.of(session, change)),
+                        seen -> seen.result() instanceof ChangeOutcome.Undecided)
+                .compose(fate -> fate instanceof ChangeOutcome.Replaced replaced
+                        ? follow(replaced.by(), until)
+                        : Future.succeededFuture(fate));
     }
 
     /** Why nothing may be decided: a sentence for each part of this service that is away now. */

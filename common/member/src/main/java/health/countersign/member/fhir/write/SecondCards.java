@@ -11,7 +11,6 @@ import health.countersign.member.content.Content;
 import health.countersign.member.fhir.person.People;
 import health.countersign.member.fhir.person.SignedReferences;
 import health.countersign.member.fhir.plan.ResourceWrite;
-import health.countersign.member.fhir.response.FhirAnswer;
 import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.review.resource.FhirReference;
 import health.countersign.member.review.rule.SamePerson;
@@ -53,10 +52,7 @@ final class SecondCards {
     /** An entry that says on a card that another one is about the same person. */
     record Link(CardId card, Content.Entry entry) {
         Submission submission() {
-            return ResourceWrite.submission(
-                    List.of(new ResourceWrite(
-                            card, false, entry, FhirJson.read(entry.body().array()), Optional.empty())),
-                    "");
+            return Submission.of(card, "", entry, ResourceWrite.DEADLINE, Optional.empty());
         }
     }
 
@@ -96,7 +92,7 @@ final class SecondCards {
         String name = PATIENT + "/" + ResourceIndex.everywhere(patient.card(), PATIENT, patient.id());
         return entries.proposed(card, true).stream()
                 .filter(entry -> entry.type().equals(PATIENT))
-                .anyMatch(entry -> FhirJson.read(entry.body().array())
+                .anyMatch(entry -> FhirJson.read(entry.body())
                         .path("link")
                         .findValuesAsText("reference")
                         .contains(name));
@@ -130,7 +126,7 @@ final class SecondCards {
         String name = ResourceIndex.everywhere(there.card(), PATIENT, there.id());
         ObjectNode other = add(links, PATIENT + "/" + name);
         SignedReferences.number(people.tree(there)).ifPresent(number -> other.set("identifier", number));
-        return new Link(here.card(), new Content.Entry(PATIENT, id, Bytes.of(FhirAnswer.bytes(patient))));
+        return new Link(here.card(), new Content.Entry(PATIENT, id, Bytes.of(FhirJson.bytes(patient))));
     }
 
     private static ObjectNode add(ArrayNode links, String reference) {

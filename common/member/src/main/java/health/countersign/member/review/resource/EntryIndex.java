@@ -53,15 +53,6 @@ public record EntryIndex(String type, String id, String code, String period, Str
         return resource.path("resourceType").asText("");
     }
 
-    /** What a citation that opens every field of the entry would say. */
-    public CitedEntry cite(ChangeId change) {
-        return new CitedEntry(change, type, id, given(code), given(period), given(encounter), given(patient));
-    }
-
-    private static Optional<String> given(String value) {
-        return Optional.of(value).filter(text -> !text.isEmpty());
-    }
-
     private static String code(FhirPath path, JsonNode resource) {
         return path.all(resource)
                 .flatMap(concept -> Stream.concat(
@@ -90,5 +81,14 @@ public record EntryIndex(String type, String id, String code, String period, Str
                         && reference.type().map(type::equals).orElse(true))
                 .map(reference -> type + "/" + reference.id())
                 .orElse("");
+    }
+
+    /** What a citation that opens every field of the entry would say. */
+    public CitedEntry cite(ChangeId change) {
+        return new CitedEntry(change, type, id, given(code), given(period), given(encounter), given(patient));
+    }
+
+    private static Optional<String> given(String value) {
+        return Optional.of(value).filter(text -> !text.isEmpty());
     }
 }

@@ -8,8 +8,10 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import health.countersign.domain.Bytes;
 import health.countersign.domain.MalformedException;
 import java.io.IOException;
+import java.util.Optional;
 
 /** Reads FHIR JSON for the rules: amounts keep their digits, duplicate fields and deep nesting are refused. */
 public final class FhirJson {
@@ -23,6 +25,8 @@ public final class FhirJson {
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
+
+    private static final JsonMapper WRITER = new JsonMapper();
 
     private FhirJson() {}
 
@@ -51,7 +55,28 @@ public final class FhirJson {
         return tree;
     }
 
+    public static JsonNode read(Bytes body) {
+        return read(body.array());
+    }
+
+    /** Nothing for bytes that were signed although they are no such object. */
+    public static Optional<JsonNode> readable(byte[] body) {
+        try {
+            return Optional.of(read(body));
+        } catch (MalformedException signedSo) {
+            return Optional.empty();
+        }
+    }
+
     private static int line(JsonProcessingException e) {
         return e.getLocation() == null ? 0 : e.getLocation().getLineNr();
+    }
+
+    public static byte[] bytes(JsonNode tree) {
+        try {
+            return WRITER.writeValueAsBytes(tree);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("a tree of JSON is JSON", e);
+        }
     }
 }

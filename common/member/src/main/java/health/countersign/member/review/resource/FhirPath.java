@@ -49,6 +49,18 @@ public record FhirPath(List<List<String>> alternatives) {
         return all(resource).findFirst();
     }
 
+    /** What a resource has within it under this id. */
+    public static Optional<JsonNode> contained(JsonNode resource, String id) {
+        return each(resource.path("contained"))
+                .filter(node -> node.path("id").asText("").equals(id))
+                .findFirst();
+    }
+
+    /** The elements of a list, or the one that stands instead of it. */
+    public static Stream<JsonNode> each(JsonNode node) {
+        return node.isArray() ? node.valueStream() : Stream.of(node);
+    }
+
     private static List<Located> down(Located from, List<String> fields) {
         Stream<Located> nodes = Stream.of(from);
         for (String field : fields) {

@@ -1,5 +1,7 @@
 package health.countersign.member.review.resource;
 
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -86,5 +88,14 @@ public record FhirReference(Kind kind, Optional<String> type, String id) {
     /** Whether this reference means the entry of this type and id on the same card. */
     public boolean means(String entryType, String entryId) {
         return isLocal() && id.equals(entryId) && type.map(entryType::equals).orElse(true);
+    }
+
+    /** A part of a URL without its escapes; as it stands if it is not escaped as it should be. */
+    public static String decoded(String text) {
+        try {
+            return URLDecoder.decode(text, StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException notEscaped) {
+            return text;
+        }
     }
 }

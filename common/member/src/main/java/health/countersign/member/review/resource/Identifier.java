@@ -2,6 +2,7 @@ package health.countersign.member.review.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /** A FHIR Identifier: a number that somebody gave to a person, a claim or a payment. It counts within its system. */
 public record Identifier(String system, String value) {
@@ -34,6 +35,13 @@ public record Identifier(String system, String value) {
     /** Whether one system gave two numbers. */
     public boolean contradicts(Identifier other) {
         return !system.isEmpty() && system.equals(other.system) && !value.equals(other.value);
+    }
+
+    /** Whether some number of one resource and some of another one stand in this relation. */
+    public static boolean any(JsonNode one, JsonNode other, BiPredicate<Identifier, Identifier> relation) {
+        List<Identifier> others = at(other, "identifier");
+        return at(one, "identifier").stream()
+                .anyMatch(number -> others.stream().anyMatch(theirs -> relation.test(number, theirs)));
     }
 
     /** Of two people: 1 if they share a number, -1 if a system gave them different ones, and 0 for neither or both. */

@@ -1,7 +1,6 @@
 package health.countersign.member.review.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,17 +30,12 @@ public final class SameEntry {
     }
 
     private static boolean isNumbered(JsonNode one, JsonNode other) {
-        List<Identifier> others = Identifier.at(other, "identifier");
-        return Identifier.at(one, "identifier").stream()
-                .anyMatch(number -> others.stream().anyMatch(number::equalsSurely));
+        return Identifier.any(one, other, Identifier::equalsSurely);
     }
 
     /** One system gave them two numbers, or they have two names. */
     private static boolean contradict(JsonNode one, JsonNode other) {
-        List<Identifier> others = Identifier.at(other, "identifier");
-        boolean numbers = Identifier.at(one, "identifier").stream()
-                .anyMatch(number -> others.stream().anyMatch(number::contradicts));
-        return numbers
+        return Identifier.any(one, other, Identifier::contradicts)
                 || (one.hasNonNull("name")
                         && other.hasNonNull("name")
                         && !one.path("name").equals(other.path("name")));

@@ -1,12 +1,9 @@
 package health.countersign.member.review.resource;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /** A table beside this class: comments begin with {@code #}, then come headings, then rows of cells between spaces. */
 final class TableFile {
@@ -14,15 +11,11 @@ final class TableFile {
 
     /** The cells of each row. */
     static List<String[]> rows(String resource) {
-        try (BufferedReader lines = new BufferedReader(new InputStreamReader(
-                Objects.requireNonNull(TableFile.class.getResourceAsStream(resource)), StandardCharsets.UTF_8))) {
-            return lines.lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .skip(1)
-                    .map(line -> line.split("\\s+"))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Uncheck.get(() -> IOUtils.toString(TableFile.class.getResource(resource), StandardCharsets.UTF_8))
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .skip(1)
+                .map(line -> line.split("\\s+"))
+                .toList();
     }
 }

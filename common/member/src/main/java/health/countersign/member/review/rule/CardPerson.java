@@ -7,8 +7,6 @@ import health.countersign.member.review.ProposedChange;
 import health.countersign.member.review.resource.FhirPath;
 import health.countersign.member.review.resource.FhirReference;
 import health.countersign.member.review.resource.Identifier;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -130,19 +128,10 @@ record CardPerson(List<JsonNode> patients) {
         List<MatchResult> criteria = CRITERION.matcher(search).results().toList();
         return !criteria.isEmpty()
                 && criteria.stream()
-                        .allMatch(criterion -> forms(criterion.group(2))
+                        .allMatch(criterion -> Stream.of(criterion.group(2), FhirReference.decoded(criterion.group(2)))
                                 .anyMatch(value -> criterion.group(1).equals("_id")
                                         ? names().contains(PATIENT + "/" + value)
                                         : has(Identifier.ofSearch(value))));
-    }
-
-    /** A value as it stands, and as a URL escapes it. */
-    private static Stream<String> forms(String value) {
-        try {
-            return Stream.of(value, URLDecoder.decode(value, StandardCharsets.UTF_8));
-        } catch (IllegalArgumentException notEscaped) {
-            return Stream.of(value);
-        }
     }
 
     private boolean has(Identifier identifier) {

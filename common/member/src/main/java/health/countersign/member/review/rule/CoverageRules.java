@@ -63,10 +63,7 @@ public final class CoverageRules {
     private static Optional<JsonNode> coverage(
             FhirReference reference, CardEntry entry, ProposedChange change, CardState card) {
         Optional<JsonNode> known = reference.kind() == Kind.FRAGMENT
-                ? FhirPath.of("contained")
-                        .all(entry.resource())
-                        .filter(contained -> contained.path("id").asText("").equals(reference.id()))
-                        .findFirst()
+                ? FhirPath.contained(entry.resource(), reference.id())
                 : change.resolve(reference, card).map(CardEntry::resource);
         return known.filter(coverage -> coverage.path("resourceType").asText("").equals(COVERAGE));
     }

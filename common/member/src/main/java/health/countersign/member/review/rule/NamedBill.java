@@ -49,21 +49,19 @@ final class NamedBill {
     static Optional<CardEntry> find(JsonNode reference, ProposedChange change, CardState card) {
         FhirReference local = FhirReference.of(reference.path("reference").asText(""));
         Optional<CardEntry> referred = local.isLocal() ? change.resolve(local, card) : Optional.empty();
-        return referred.filter(entry -> PAYABLE.contains(entry.type()))
-                .or(() -> numbered(Identifier.at(reference, "identifier"), change, card));
+        return referred.filter(entry -> PAYABLE.contains(entry.type())).or(() -> numbered(reference, change, card));
     }
 
     /** One that still stands comes first: a claim that is sent again may keep its number. */
-    private static Optional<CardEntry> numbered(List<Identifier> numbers, ProposedChange change, CardState card) {
-        return numbers.isEmpty()
+    private static Optional<CardEntry> numbered(JsonNode reference, ProposedChange change, CardState card) {
+        return !reference.has("identifier")
                 ? Optional.empty()
                 : PAYABLE.stream()
                         .flatMap(type -> Stream.concat(
                                 change.entries().stream()
                                         .filter(entry -> entry.type().equals(type)),
                                 card.entries(type)))
-                        .filter(entry -> Identifier.at(entry.resource(), "identifier").stream()
-                                .anyMatch(number -> numbers.stream().anyMatch(number::matches)))
+                        .filter(entry -> Identifier.any(entry.resource(), reference, Identifier::matches))
                         .min(Comparator.comparing(CardEntry::withdrawn));
     }
 }

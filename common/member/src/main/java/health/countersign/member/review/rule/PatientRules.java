@@ -89,7 +89,7 @@ final class PatientRules {
             JsonNode subject, CardEntry entry, ProposedChange change, CardState card, CardPerson person) {
         FhirReference reference = FhirReference.of(subject.path("reference").asText(""));
         if (reference.kind() == FhirReference.Kind.FRAGMENT) {
-            return contained(entry, reference.id()).flatMap(target -> whom(target, person));
+            return FhirPath.contained(entry.resource(), reference.id()).flatMap(target -> whom(target, person));
         }
         String type = subject.path("type").asText("");
         Optional<String> known = reference
@@ -99,13 +99,6 @@ final class PatientRules {
         return known.filter(other -> !other.equals(PATIENT)).isPresent()
                 ? Optional.empty()
                 : Optional.of(person.whom(subject));
-    }
-
-    private static Optional<JsonNode> contained(CardEntry entry, String id) {
-        return FhirPath.of("contained")
-                .all(entry.resource())
-                .filter(node -> node.path("id").asText("").equals(id))
-                .findFirst();
     }
 
     private static Optional<Meant> whom(JsonNode contained, CardPerson person) {

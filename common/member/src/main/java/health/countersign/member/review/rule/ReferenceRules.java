@@ -57,16 +57,6 @@ public final class ReferenceRules {
                         .map(FoundReference::pointer));
     }
 
-    /** What an entry says and cites is about the person of the card. */
-    public static ReviewRule samePatient() {
-        return PatientRules.samePatient();
-    }
-
-    /** A card is about one person. */
-    public static ReviewRule onePatient() {
-        return PatientRules.onePatient();
-    }
-
     private static boolean leadsNowhere(
             FhirReference reference, CardEntry entry, ProposedChange change, CardState card) {
         if (reference.kind() == Kind.FRAGMENT) {

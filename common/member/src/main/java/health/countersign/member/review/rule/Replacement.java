@@ -1,7 +1,6 @@
 package health.countersign.member.review.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.domain.MalformedException;
 import health.countersign.domain.Section;
 import health.countersign.member.review.CardEntry;
 import health.countersign.member.review.CardState;
@@ -42,7 +41,8 @@ public final class Replacement {
      * @return the ids of the later ones by those of the earlier ones
      */
     public static Map<String, String> among(Stream<byte[]> bodies) {
-        List<JsonNode> claims = bodies.flatMap(Replacement::read).toList();
+        List<JsonNode> claims =
+                bodies.flatMap(body -> FhirJson.readable(body).stream()).toList();
         Map<String, String> replaced = new HashMap<>();
         claims.stream()
                 .filter(claim -> priors(claim).findAny().isPresent()
@@ -52,14 +52,6 @@ public final class Replacement {
                         .forEach(earlier -> replaced.put(
                                 earlier.path("id").asText(), later.path("id").asText())));
         return replaced;
-    }
-
-    private static Stream<JsonNode> read(byte[] body) {
-        try {
-            return Stream.of(FhirJson.read(body));
-        } catch (MalformedException unreadable) {
-            return Stream.empty();
-        }
     }
 
     /** Whether a claim names another one of its provider as the one that it replaces. */
@@ -87,10 +79,9 @@ public final class Replacement {
     /** By its id, or by its number. */
     private static boolean means(JsonNode reference, JsonNode claim) {
         String text = reference.path("reference").asText("");
-        List<Identifier> numbers = Identifier.at(reference, "identifier");
+
         return text.isEmpty()
-                ? Identifier.at(claim, "identifier").stream()
-                        .anyMatch(number -> numbers.stream().anyMatch(number::matches))
+                ? Identifier.any(claim, reference, Identifier::matches)
                 : FhirReference.of(text).means(CLAIM, claim.path("id").asText(""));
     }
 }

@@ -126,16 +126,12 @@ public final class SamePerson {
     }
 
     private static boolean shareIdentifier(JsonNode one, JsonNode other) {
-        List<Identifier> others = Identifier.at(other, NUMBERS);
-        return Identifier.at(one, NUMBERS).stream()
-                .anyMatch(identifier -> others.stream().anyMatch(identifier::equalsSurely));
+        return Identifier.any(one, other, Identifier::equalsSurely);
     }
 
     /** Whether one system gave them two numbers, as it does to namesakes. */
     private static boolean haveTwoNumbers(JsonNode one, JsonNode other) {
-        List<Identifier> others = Identifier.at(other, NUMBERS);
-        return Identifier.at(one, NUMBERS).stream()
-                .anyMatch(identifier -> others.stream().anyMatch(identifier::contradicts));
+        return Identifier.any(one, other, Identifier::contradicts);
     }
 
     private static boolean shareBirthAndName(JsonNode one, JsonNode other) {

@@ -16,17 +16,11 @@ import java.util.stream.Collectors;
  * Cards that are about one person and are read as one: on each of two, a Patient links to a Patient of the other. What
  * only one of them says joins nothing.
  */
-public final class JoinedCards {
+public record JoinedCards(Resources resources) {
     private static final String PATIENT = "Patient";
-
-    private final Resources resources;
 
     public JoinedCards(Session session) {
         this(new Resources(session));
-    }
-
-    public JoinedCards(Resources resources) {
-        this.resources = resources;
     }
 
     /** A card and all with which it is joined, in the order of their ids. */

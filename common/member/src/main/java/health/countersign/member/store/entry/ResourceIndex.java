@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Digest;
-import health.countersign.domain.MalformedException;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.search.CardKeys;
 import health.countersign.fhir.search.SearchKeys;
@@ -145,11 +144,7 @@ public record ResourceIndex(Session session, OrganizationId self) {
 
     /** What others have signed may be no JSON that we take. */
     static JsonNode read(Bytes body) {
-        try {
-            return FhirJson.read(body.array());
-        } catch (MalformedException unreadable) {
-            return MissingNode.getInstance();
-        }
+        return FhirJson.readable(body.array()).orElse(MissingNode.getInstance());
     }
 
     /**

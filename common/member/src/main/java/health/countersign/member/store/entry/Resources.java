@@ -1,5 +1,6 @@
 package health.countersign.member.store.entry;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -7,6 +8,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.SearchKeys;
+import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.review.resource.FhirReference;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.entry.Resource.Version;
@@ -295,5 +297,10 @@ public record Resources(Session session) {
                 resource.card().value(),
                 resource.id(),
                 resource.type());
+    }
+
+    /** What its current version says. */
+    public JsonNode tree(Resource resource) {
+        return FhirJson.read(content(resource).body());
     }
 }

@@ -83,4 +83,9 @@ public record StoredProposal(
             OrganizationId author,
             ProposalState state,
             Optional<Instant> appended) {}
+
+    /** Whether it will never be committed. */
+    public boolean isGone() {
+        return state == ProposalState.REJECTED || state == ProposalState.EXPIRED;
+    }
 }

@@ -159,7 +159,8 @@ public class FeedTest extends Exports {
                         List.of(),
                         Map.of(),
                         Set.of(),
-                        patient.deadline()));
+                        patient.deadline(),
+                        Optional.empty()));
         feed.write(A, Village.change(card, earlier(MONDAY.get(1), "e1")));
         String source =
                 id.startsWith("k1-") ? "\"meta\":{\"source\":\"export.ndjson#Observation/k1\"},\"code\"" : "\"code\"";

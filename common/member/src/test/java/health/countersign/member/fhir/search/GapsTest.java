@@ -58,7 +58,7 @@ class GapsTest {
     private <T> T read(String organization, boolean behind, Function<FhirReader, T> reading) {
         House house = village.house(organization);
         Caller caller = new Caller(new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty());
-        Horizon horizon = new Horizon(house.self()::reads, behind);
+        Horizon horizon = new Horizon(house.self()::reads, behind, false, id -> id);
         return house.database()
                 .read(session -> reading.apply(FhirReadApi.reader(session, caller, Permission.SEARCH, horizon, BASE)));
     }

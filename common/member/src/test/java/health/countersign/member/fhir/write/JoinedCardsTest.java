@@ -166,7 +166,8 @@ class JoinedCardsTest {
                         change.citations(),
                         bases,
                         change.requires(),
-                        change.deadline()));
+                        change.deadline(),
+                        Optional.empty()));
 
         assertThat(answers).allSatisfy((who, answer) -> assertThat(answer).isInstanceOf(Answer.Approval.class));
         assertThat(joined("clinic")).containsExactly(first);

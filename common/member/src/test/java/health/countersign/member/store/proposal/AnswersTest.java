@@ -3,6 +3,7 @@ package health.countersign.member.store.proposal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import health.countersign.domain.Additions;
 import health.countersign.domain.Answer;
 import health.countersign.domain.Answer.Refusal;
 import health.countersign.domain.CardId;
@@ -96,7 +97,8 @@ class AnswersTest {
                 new ContentReference(digest, new KeyId("33".repeat(32))),
                 "role:medical",
                 Instant.EPOCH,
-                new Nonce("44".repeat(16)));
+                new Nonce("44".repeat(16)),
+                Additions.NONE);
         return new Proposal(header, signature(0));
     }
 

@@ -47,7 +47,7 @@ final class Orders {
             throw new UnusableException(
                     Finding.Code.MESSAGE_TYPE, "ORC^1", "Orders of medicines, diets and supplies are not supported.");
         }
-        Results results = new Results(source, visit);
+        Results results = Results.of(source, visit);
         List<Entry> entries = new ArrayList<>();
         List<Segment> common = List.of();
         for (Group own : patient.orders()) {

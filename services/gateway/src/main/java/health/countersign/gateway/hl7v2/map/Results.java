@@ -10,20 +10,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Translates the orders of an ORU message into reports, and their OBX segments into observations. */
-final class Results {
+record Results(Source source, Optional<ObjectNode> visit) {
     private static final String STATUS = "status";
     private static final String OBX = "OBX";
 
     /** With these an OBX changes the status of a result, and need not repeat its value. */
     private static final Set<String> ONLY_STATUS = Set.of("U", "D", "W");
 
-    private final Source source;
-    private final Optional<ObjectNode> visit;
-
-    Results(Source source, Optional<ObjectNode> visit) {
-        this.source = source;
-        this.visit = visit;
-        source.nextPatient();
+    /** Those of the next patient, whose keys are counted anew. */
+    static Results of(Source source, Optional<ObjectNode> visit) {
+        source.keys().clear();
+        return new Results(source, visit);
     }
 
     List<Entry> reports(Group patient) {

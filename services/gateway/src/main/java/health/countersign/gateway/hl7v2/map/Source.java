@@ -5,31 +5,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import health.countersign.gateway.hl7v2.wire.Hl7Message;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The message that is being translated. For one thread. */
-final class Source {
-    private final Hl7Message message;
-    private final DataTypes types;
-    private final Map<String, Integer> keys = new HashMap<>();
-
-    Source(Hl7Message message, DataTypes types) {
-        this.message = message;
-        this.types = types;
-    }
-
-    Hl7Message message() {
-        return message;
-    }
-
-    DataTypes types() {
-        return types;
-    }
+/**
+ * The message that is being translated. For one thread.
+ *
+ * @param keys how often each was given
+ */
+record Source(Hl7Message message, DataTypes types, Map<String, Integer> keys) {
 
     Identifiers identifiers() {
         return types.identifiers();
@@ -56,11 +43,6 @@ final class Source {
     String once(String key) {
         int count = keys.merge(key, 1, Integer::sum);
         return count == 1 ? key : key + "|#" + count;
-    }
-
-    /** The next patient's keys are counted anew. */
-    void nextPatient() {
-        keys.clear();
     }
 
     /** What tells a coded value from others. */

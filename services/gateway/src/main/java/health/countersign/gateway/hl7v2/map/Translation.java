@@ -6,6 +6,7 @@ import health.countersign.gateway.hl7v2.wire.Hl7Message;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.UnusableException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +40,7 @@ public record Translation(List<Subject> subjects, List<Finding> warnings) {
     public static Translation of(Hl7Message message, Dialect dialect) {
         requireHeader(message);
         requireKind(message, dialect);
-        Source source = new Source(message, new DataTypes(dialect, message.header()));
+        Source source = new Source(message, new DataTypes(dialect, message.header()), new HashMap<>());
         Group all = new Group(message.segments());
         all.required("PID");
         List<Subject> subjects =
@@ -78,7 +79,7 @@ public record Translation(List<Subject> subjects, List<Finding> warnings) {
         entries.addAll(
                 switch (code) {
                     case "ADT" -> Visits.along(source, group, visit);
-                    case "ORU" -> new Results(source, during).reports(group);
+                    case "ORU" -> Results.of(source, during).reports(group);
                     case "ORM", "OML" -> Orders.of(source, group, during);
                     case "SIU" -> List.of(Appointments.of(source, group));
                     case "MDM" -> List.of(Documents.of(source, group, during));

@@ -94,7 +94,7 @@ final class Visits {
                         .set("subject", Entry.patient())
                         .set("encounter", during)
                         .otherwise(STATUS, "completed")));
-        entries.addAll(new Results(source, during).alone(group, stay));
+        entries.addAll(Results.of(source, during).alone(group, stay));
         return entries;
     }
 

@@ -3,28 +3,15 @@ package health.countersign.gateway.hl7v2.wire;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** One repetition of a field, or a part of one. Parts count from 1; those that are not there are empty. */
-public final class Value {
+/**
+ * One repetition of a field, or a part of one. Parts count from 1; those that are not there are empty.
+ *
+ * @param place its field, as ERR-2 names it: {@code PID^1^7}
+ * @param depth 0 for a repetition, 1 for a component, 2 for a subcomponent
+ */
+public record Value(String raw, Escapes escapes, int depth, String place) {
     private static final String NULL = "\"\"";
     private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}&&[^\\n\\t]]");
-
-    private final String raw;
-    private final Escapes escapes;
-    private final int depth;
-    private final String place;
-
-    /** @param depth 0 for a repetition, 1 for a component, 2 for a subcomponent */
-    Value(String raw, Escapes escapes, int depth, String place) {
-        this.raw = raw;
-        this.escapes = escapes;
-        this.depth = depth;
-        this.place = place;
-    }
-
-    /** Its field, as ERR-2 names it: {@code PID^1^7}. */
-    public String place() {
-        return place;
-    }
 
     /** Whether it is {@code ""}, which tells the receiver to remove what it has. */
     public boolean isNull() {

@@ -1,8 +1,7 @@
-package health.countersign.notification.cursor;
+package health.countersign.platform;
 
 import health.countersign.domain.Bytes;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
@@ -22,11 +21,10 @@ public final class AesGcm {
     }
 
     /** The place is authenticated, not kept: the result counts nowhere else. */
-    public byte[] encrypt(JsonObject value, String place) {
+    public byte[] encrypt(byte[] plain, String place) {
         byte[] nonce = Bytes.random(NONCE_BYTES).array();
         try {
-            byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, nonce, place)
-                    .doFinal(value.toBuffer().getBytes());
+            byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, nonce, place).doFinal(plain);
             return Buffer.buffer(nonce).appendBytes(encrypted).getBytes();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has AES-GCM", e);
@@ -34,13 +32,13 @@ public final class AesGcm {
     }
 
     /** Empty unless it was encrypted with this key for this place. */
-    public Optional<JsonObject> decrypt(byte[] all, String place) {
+    public Optional<byte[]> decrypt(byte[] all, String place) {
         if (all.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
             return Optional.empty();
         }
         try {
-            byte[] plain = cipher(Cipher.DECRYPT_MODE, all, place).doFinal(all, NONCE_BYTES, all.length - NONCE_BYTES);
-            return Optional.of(new JsonObject(Buffer.buffer(plain)));
+            return Optional.of(
+                    cipher(Cipher.DECRYPT_MODE, all, place).doFinal(all, NONCE_BYTES, all.length - NONCE_BYTES));
         } catch (GeneralSecurityException notOurs) {
             return Optional.empty();
         }
