@@ -14,21 +14,18 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class EventStreamTest {
     private static final int SILENCE_SECONDS = 75;
 
+    @AutoClose
     private final Vertx vertx = Vertx.vertx();
+
     private final FakeService first = new FakeService(vertx);
     private final FakeService second = new FakeService(vertx);
     private final Notes notes = new Notes();
-
-    @AfterEach
-    void stop() {
-        vertx.close().await();
-    }
 
     @Test
     void afterABreakTheNextServiceGoesOnFromTheLastEvent() {

@@ -1,10 +1,10 @@
 package health.countersign.domain;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,7 @@ class ByteVectorsTest {
 
     private static Map<String, String> read() {
         try (InputStream in = ByteVectorsTest.class.getResourceAsStream("/vectors/words.tsv")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+            return new String(in.readAllBytes(), UTF_8)
                     .lines()
                     .map(line -> line.split("\t", 2))
                     .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));

@@ -1,9 +1,9 @@
 package health.countersign.domain;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ class MerkleTreeTest {
 
     private static List<Digest> leaves(int size) {
         return IntStream.range(0, size)
-                .mapToObj(i -> MerkleTree.leaf(("leaf " + i).getBytes(StandardCharsets.UTF_8)))
+                .mapToObj(i -> MerkleTree.leaf(("leaf " + i).getBytes(UTF_8)))
                 .toList();
     }
 }

@@ -1,9 +1,9 @@
 package health.countersign.domain;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import java.nio.charset.StandardCharsets;
 
 /** What a policy's reader makes of anything; with {@code JAZZER_FUZZ=1} it is asked for as long as wanted. */
 class PolicyFuzzTest {
@@ -11,7 +11,7 @@ class PolicyFuzzTest {
     void whatIsReadIsWhatWasWritten(byte[] anything) {
         EndorsementPolicy policy;
         try {
-            policy = PolicyText.parse(new String(anything, StandardCharsets.UTF_8));
+            policy = PolicyText.parse(new String(anything, UTF_8));
         } catch (IllegalArgumentException refused) {
             assertThat(refused).hasMessageNotContaining("null");
             return;

@@ -1,8 +1,8 @@
 package health.countersign.fhir;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class JsonEditsTest {
@@ -44,6 +44,6 @@ class JsonEditsTest {
     }
 
     private static String apply(JsonEdits edits) {
-        return new String(edits.apply(DOSE.getBytes(StandardCharsets.UTF_8)), StandardCharsets.UTF_8);
+        return new String(edits.apply(DOSE.getBytes(UTF_8)), UTF_8);
     }
 }

@@ -1,9 +1,9 @@
 package health.countersign.fhir;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,11 +20,11 @@ class PatchTest {
     private static final String PATIENT = HEAD + WEIGHT + "," + NAMES + ",'deceasedBoolean':false}";
 
     private static byte[] bytes(String json) {
-        return json.replace('\'', '"').replace('^', '\'').getBytes(StandardCharsets.UTF_8);
+        return json.replace('\'', '"').replace('^', '\'').getBytes(UTF_8);
     }
 
     private static String patched(String patch) {
-        return new String(Patch.apply(bytes(patch), bytes(PATIENT)), StandardCharsets.UTF_8).replace('"', '\'');
+        return new String(Patch.apply(bytes(patch), bytes(PATIENT)), UTF_8).replace('"', '\'');
     }
 
     private static String byPath(String type, String path, String... parts) {

@@ -1,10 +1,10 @@
 package health.countersign.hapi;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import health.countersign.hapi.XmlResource.MalformedXmlException;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +53,6 @@ class XmlResourceTest {
     }
 
     private static String json(String xml) throws MalformedXmlException {
-        return new String(XmlResource.json(xml), StandardCharsets.UTF_8);
+        return new String(XmlResource.json(xml), UTF_8);
     }
 }

@@ -1,10 +1,10 @@
 package health.countersign.json;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import health.countersign.json.MalformedJsonException.Reason;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -155,7 +155,7 @@ class StrictJsonTest {
     }
 
     private static Object read(String json) {
-        return StrictJson.read(json.getBytes(StandardCharsets.UTF_8), LIMITS);
+        return StrictJson.read(json.getBytes(UTF_8), LIMITS);
     }
 
     private static Reason refusal(String json) {

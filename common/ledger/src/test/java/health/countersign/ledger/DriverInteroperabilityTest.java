@@ -1,5 +1,6 @@
 package health.countersign.ledger;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -9,7 +10,6 @@ import com.bigchaindb.cryptoconditions.der.CryptoConditionReader;
 import com.bigchaindb.model.FulFill;
 import com.bigchaindb.model.MetaData;
 import com.bigchaindb.util.JsonUtils;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -75,8 +75,8 @@ class DriverInteroperabilityTest {
         Condition.Key key = new Condition.Key(Base58.encode(ours.publicKey().bytes()));
         Transaction create = ourCreate(key);
 
-        com.bigchaindb.model.Transaction read = JsonUtils.fromJson(
-                new String(create.bytes(), StandardCharsets.UTF_8), com.bigchaindb.model.Transaction.class);
+        com.bigchaindb.model.Transaction read =
+                JsonUtils.fromJson(new String(create.bytes(), UTF_8), com.bigchaindb.model.Transaction.class);
 
         assertThat(read.getId()).isEqualTo(create.id());
         assertThat(read.getOperation()).contains("CREATE");
@@ -92,8 +92,8 @@ class DriverInteroperabilityTest {
         LaptopConsortium consortium = new LaptopConsortium("laptop");
         Transaction batch = consortium.chain(2, 1).get(1);
 
-        com.bigchaindb.model.Transaction read = JsonUtils.fromJson(
-                new String(batch.bytes(), StandardCharsets.UTF_8), com.bigchaindb.model.Transaction.class);
+        com.bigchaindb.model.Transaction read =
+                JsonUtils.fromJson(new String(batch.bytes(), UTF_8), com.bigchaindb.model.Transaction.class);
 
         assertThat(read.getId()).isEqualTo(batch.id());
         FulFill spent = read.getInputs().get(0).getFulFills();
@@ -145,6 +145,6 @@ class DriverInteroperabilityTest {
     }
 
     private static Transaction read(com.bigchaindb.model.Transaction driver) {
-        return Transaction.of(driver.toString().getBytes(StandardCharsets.UTF_8));
+        return Transaction.of(driver.toString().getBytes(UTF_8));
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.ledger;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -10,7 +11,6 @@ import health.countersign.json.StrictJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.security.KeyFactory;
 import java.security.MessageDigest;
 import java.security.spec.X509EncodedKeySpec;
@@ -171,7 +171,7 @@ class Ed25519Test {
         List<Boolean> verdicts = IntStream.range(0, 400)
                 .parallel()
                 .mapToObj(i -> {
-                    byte[] message = ("message " + i).getBytes(StandardCharsets.UTF_8);
+                    byte[] message = ("message " + i).getBytes(UTF_8);
                     return ed25519.verifies(key.publicKey(), message, key.sign(message));
                 })
                 .toList();

@@ -1,12 +1,12 @@
 package health.countersign.ledger;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CanonicalJson;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +60,7 @@ class HostileTransactionTest {
         String key = Base58.encode(noPoint);
         String text = LedgerVector.named("v08_driver_create").text();
         String owner = "HwMdTMCXB3EeNVZ1C1wyqd1HWosv2WM1A5ErLy7qpfyg";
-        byte[] json = text.replace(owner, key).getBytes(StandardCharsets.UTF_8);
+        byte[] json = text.replace(owner, key).getBytes(UTF_8);
         Map<String, Object> tree = new HashMap<>(object(StrictJson.read(json, JsonLimits.BODY)));
         tree.put("id", null);
         tree.put("id", Sha3.hex(CanonicalJson.bytes(tree)));

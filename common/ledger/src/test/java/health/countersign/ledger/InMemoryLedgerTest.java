@@ -1,16 +1,14 @@
 package health.countersign.ledger;
 
 import io.vertx.core.Vertx;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 
 class InMemoryLedgerTest extends LedgerContract {
-    private static final Vertx VERTX = Vertx.vertx();
-    private static final InMemoryLedger LEDGER = new InMemoryLedger(Ed25519.preferred());
 
-    @AfterAll
-    static void close() {
-        result(VERTX.close());
-    }
+    @AutoClose
+    private static final Vertx VERTX = Vertx.vertx();
+
+    private static final InMemoryLedger LEDGER = new InMemoryLedger(Ed25519.preferred());
 
     @Override
     protected Ledger ledger() {

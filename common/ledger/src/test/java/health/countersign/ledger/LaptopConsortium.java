@@ -1,5 +1,7 @@
 package health.countersign.ledger;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.domain.Additions;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Basis;
@@ -28,7 +30,6 @@ import health.countersign.domain.SectionTerms;
 import health.countersign.domain.Signature;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -118,8 +119,7 @@ public final class LaptopConsortium {
     /** An organization's key for one use: {@code approval}, {@code seal}, {@code recovery} or {@code wrapping}. */
     public SigningKey key(OrganizationId organization, String use) {
         String label = "%s/%s/%s".formatted(name, organization, use);
-        return ed25519.signingKey(
-                Digest.of(label.getBytes(StandardCharsets.UTF_8)).bytes());
+        return ed25519.signingKey(Digest.of(label.getBytes(UTF_8)).bytes());
     }
 
     /** A new card on this lane. */

@@ -1,11 +1,12 @@
 package health.countersign.ledger;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public record LedgerVector(
     public static LedgerVector named(String name) {
         String text = resource(name + ".json");
         String json = text.substring(text.indexOf(BEFORE) + BEFORE.length(), text.indexOf(AFTER));
-        byte[] rest = text.replace(json, "null").getBytes(StandardCharsets.UTF_8);
+        byte[] rest = text.replace(json, "null").getBytes(UTF_8);
         Map<?, ?> tree = (Map<?, ?>) StrictJson.read(rest, JsonLimits.BODY);
         return new LedgerVector(
                 name,
@@ -46,7 +47,7 @@ public record LedgerVector(
 
     /** The transaction as it is posted. */
     public byte[] json() {
-        return text.getBytes(StandardCharsets.UTF_8);
+        return text.getBytes(UTF_8);
     }
 
     /** Whether the real ledger takes the transaction although it lies. */
@@ -61,7 +62,7 @@ public record LedgerVector(
 
     private static String resource(String name) {
         try (InputStream in = LedgerVector.class.getResourceAsStream("/vectors/" + name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return new String(in.readAllBytes(), UTF_8);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

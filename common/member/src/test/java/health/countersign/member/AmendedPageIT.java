@@ -1,6 +1,7 @@
 package health.countersign.member;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -13,8 +14,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -27,35 +27,27 @@ class AmendedPageIT extends Ward {
     private static final String PATIENT = "amended";
     private static final List<String> PARTIES = List.of("billing-office", OWN, OTHER, "insurer");
 
+    @AutoClose
     private Chromium chromium;
+
     private String early;
 
     @BeforeAll
     void amendAndOpenBrowser() throws Exception {
-        laptop.stop(CLINIC);
-        laptop.start(CLINIC); // so that it knows where the others are
+        restart(CLINIC);
         early = opened(PATIENT);
         amend();
         chromium = Chromium.start();
-    }
-
-    @AfterAll
-    void closeBrowser() {
-        if (chromium != null) {
-            chromium.close();
-        }
     }
 
     @Test
     void numbersShowWhatIsMissingAndNothingThatWasNeverShared() throws Exception {
         JsonArray parties = JsonArray.of(PARTIES.toArray()).add(CLINIC);
         JsonObject handover = JsonObject.of("parties", parties, "history", false, "reason", "a referral");
-        committed("/v1/cards/" + early + "/parties", handover);
-        committed(changes(early), change(observation("after", PATIENT)));
-        Awaitility.await()
-                .atMost(PATIENCE)
-                .until(() -> section(CLINIC, early, "identity").size() == 2
-                        && section(CLINIC, early, "medical").size() == 1);
+        commit("/v1/cards/" + early + "/parties", handover);
+        commit(changes(early), change(observation("after", PATIENT)));
+        until(() -> section(CLINIC, early, "identity").size() == 2
+                && section(CLINIC, early, "medical").size() == 1);
 
         try (Page page = chromium.page(Chromium.WIDE)) {
             Locator own = look(page, OWN, laptop.patientToken(OWN, PATIENT), "");
@@ -94,7 +86,7 @@ class AmendedPageIT extends Ward {
             agree(page, "Yes, end it");
             assertThat(page.locator("main")).containsText("No consent is in force.");
             assertThat(page.locator("h3").last()).hasText("Clinic"); // what it read meanwhile is still asked for
-            committed(changes(card), change(observation("private", "consenting")));
+            commit(changes(card), change(observation("private", "consenting")));
             awaitFlag(CLINIC, card, "no-longer-reader");
             clinic.reload();
             assertThat(clinic.locator(".person")).containsText("the consent for this organization has ended.");
@@ -146,16 +138,12 @@ class AmendedPageIT extends Ward {
     }
 
     private static void erase(String card, JsonObject what, String... holders) throws Exception {
-        String erasure = Laptop.await(laptop.post(OWN, "/v1/cards/" + card + "/erasures", what))
+        String erasure = post(OWN, "/v1/cards/" + card + "/erasures", what)
                 .bodyAsJsonObject()
                 .getString("change");
         String answer = "/v1/erasures/" + erasure + "/answer";
         for (String holder : holders) {
-            Awaitility.await()
-                    .atMost(PATIENCE)
-                    .until(() -> Laptop.await(laptop.post(holder, answer, JsonObject.of("approve", true)))
-                                    .statusCode()
-                            == 204);
+            until(() -> post(holder, answer, JsonObject.of("approve", true)).statusCode() == 204);
         }
         awaitFlag(OWN, card, erasure);
     }
@@ -163,8 +151,8 @@ class AmendedPageIT extends Ward {
     /** A card with a Patient and an Observation. */
     private static String opened(String patient) throws Exception {
         JsonObject opening = change(patient(patient)).put("parties", JsonArray.of(PARTIES.toArray()));
-        String card = committed("/v1/cards", opening).getString("card");
-        committed(changes(card), change(observation("before", patient)));
+        String card = commit("/v1/cards", opening).getString("card");
+        commit(changes(card), change(observation("before", patient)));
         return card;
     }
 
@@ -176,19 +164,12 @@ class AmendedPageIT extends Ward {
 
     private static void awaitEntries(String organization, String card, String... sections) {
         for (String name : sections) {
-            Awaitility.await()
-                    .atMost(PATIENCE)
-                    .until(() -> !section(organization, card, name).isEmpty());
+            until(() -> !section(organization, card, name).isEmpty());
         }
     }
 
     private static void awaitFlag(String organization, String card, String text) {
-        Awaitility.await()
-                .atMost(PATIENCE)
-                .until(() -> history(organization, card)
-                        .getJsonArray("flags")
-                        .encode()
-                        .contains(text));
+        until(() -> history(organization, card).getJsonArray("flags").encode().contains(text));
     }
 
     private static Locator look(Page page, String organization, String card) {
@@ -207,10 +188,7 @@ class AmendedPageIT extends Ward {
                 new Route.FulfillOptions().setContentType("application/json").setBody(told.encode()));
     }
 
-    private static JsonObject committed(String path, JsonObject body) throws Exception {
-        JsonObject taken = Laptop.await(laptop.post(OWN, path, body)).bodyAsJsonObject();
-        JsonObject outcome = proposal(OWN, taken.getString("change"));
-        assertThat(outcome.getString("state")).as("%s: %s", taken, outcome).isEqualTo("committed");
-        return taken;
+    private static JsonObject commit(String path, JsonObject body) {
+        return committed(OWN, post(OWN, path, body).bodyAsJsonObject());
     }
 }

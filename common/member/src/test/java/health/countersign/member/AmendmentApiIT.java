@@ -1,6 +1,7 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Amendment;
@@ -11,19 +12,15 @@ import health.countersign.member.charter.AmendmentFile;
 import health.countersign.member.charter.Drafting;
 import health.countersign.member.charter.History;
 import health.countersign.member.charter.OfflineKeys;
-import health.countersign.member.store.engine.Durability;
-import health.countersign.member.store.engine.StoreSettings;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,19 +33,16 @@ class AmendmentApiIT {
     @TempDir
     private static Path directory;
 
+    @AutoClose
     private static Laptop laptop;
+
     private static History history;
 
     @BeforeAll
     static void start() throws Exception {
-        laptop = new Laptop(directory, id -> StoreSettings.sqlite(Laptop.file(directory, id), Durability.PROCESS));
+        laptop = new Laptop(directory);
         laptop.start(OWN);
         history = History.of(laptop.founded.consortium(), List.of(), Ed25519.preferred());
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        laptop.close();
     }
 
     @Test
@@ -98,9 +92,7 @@ class AmendmentApiIT {
         JsonObject patient = JsonObject.of("resourceType", "Patient", "id", "p1");
         post("/v1/cards", JsonObject.of("reason", "new", "entries", JsonArray.of(JsonObject.of("resource", patient))));
 
-        JsonArray waiting = Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> get("/v1/consortium/status").getJsonArray("waiting"), list -> !list.isEmpty());
+        JsonArray waiting = until(() -> get("/v1/consortium/status").getJsonArray("waiting"), list -> !list.isEmpty());
 
         assertThat(waiting.getJsonObject(0).getJsonArray("awaiting")).containsExactly("clinic", "hospital-b");
         assertThat(waiting.getJsonObject(0).getInteger("changes")).isOne();

@@ -1,5 +1,9 @@
 package health.countersign.member;
 
+import static health.countersign.platform.http.JsonText.arrayAt;
+import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Bytes;
@@ -9,21 +13,16 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.HttpResponse;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
-import java.util.concurrent.Callable;
-import java.util.function.Predicate;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +50,7 @@ class AttachmentsIT extends Ward {
 
     @Test
     void beforeTheAmendmentTheAnswerSaysWhatIsMissing() {
-        assertThat(beforeTheAmendment.statusCode()).isEqualTo(422);
+        expect(422, beforeTheAmendment);
         assertThat(beforeTheAmendment.bodyAsString()).contains("amendment-missing", "attachments");
     }
 
@@ -61,14 +60,11 @@ class AttachmentsIT extends Ward {
         JsonObject attachment = inline(10 << 20);
         JsonObject document = document(LARGE, attachment).put("id", "large-1");
 
-        HttpResponse<Buffer> written = put(document);
-
-        assertThat(written.statusCode()).isEqualTo(201);
+        HttpResponse<Buffer> written = expect(201, put(document));
         assertThat(attachmentOf(written.bodyAsJsonObject()).encode().equals(attachment.encode()))
                 .isTrue();
-        JsonObject found = until(
-                () -> get(OTHER, "/fhir/DocumentReference?patient=" + LARGE).bodyAsJsonObject(),
-                all -> all.containsKey("entry"));
+        JsonObject found =
+                until(() -> read(OTHER, "/fhir/DocumentReference?patient=" + LARGE), all -> all.containsKey("entry"));
         assertThat(attachmentOf(found.getJsonArray("entry").getJsonObject(0).getJsonObject("resource"))
                         .equals(attachment))
                 .isTrue();
@@ -84,13 +80,11 @@ class AttachmentsIT extends Ward {
     @Test
     void aPatchOfSomethingElseKeepsTheAttachment() throws Exception {
         open("patched");
-        assertThat(put(document("patched", inline(310_000)).put("id", "patched-1"))
-                        .statusCode())
-                .isEqualTo(201);
+        expect(201, put(document("patched", inline(310_000)).put("id", "patched-1")));
         JsonArray patch = JsonArray.of(JsonObject.of("op", "replace", "path", "/status", "value", "superseded"));
 
         JsonObject patched = until(
-                        () -> Laptop.await(request(HttpMethod.PATCH, "/fhir/DocumentReference/patched-1")
+                        () -> await(request(OWN, HttpMethod.PATCH, "/fhir/DocumentReference/patched-1")
                                 .putHeader("content-type", "application/json-patch+json")
                                 .sendBuffer(patch.toBuffer())),
                         answer -> answer.statusCode() < 503)
@@ -106,7 +100,7 @@ class AttachmentsIT extends Ward {
         open(STRANGER);
         byte[] bytes = bytes(400_000);
         String binary = upload(bytes);
-        assertThat(get(OTHER, "/fhir/" + binary).statusCode()).isEqualTo(404);
+        expect(404, get(OTHER, "/fhir/" + binary));
 
         HttpResponse<Buffer> written = write("DocumentReference", document(SCANNED, JsonObject.of("url", binary)));
 
@@ -116,14 +110,12 @@ class AttachmentsIT extends Ward {
                         .body()
                         .getBytes())
                 .isEqualTo(bytes);
-        assertThat(get(OTHER, "/fhir/" + binary + "?_format=json")
-                        .bodyAsJsonObject()
-                        .getString("data"))
+        assertThat(read(OTHER, "/fhir/" + binary + "?_format=json").getString("data"))
                 .isEqualTo(base64(bytes));
         assertThat(reads(OTHER, card).encode()).contains(binary);
         assertThat(asPatient(SCANNED, binary)).isEqualTo(200);
         assertThat(asPatient(STRANGER, binary)).isEqualTo(404);
-        assertThat(get("insurer", "/fhir/" + binary).statusCode()).isEqualTo(404);
+        expect(404, get("insurer", "/fhir/" + binary));
         assertThat(Files.readAllBytes(copy(OTHER, binary))).isNotEqualTo(bytes);
         assertThat(copy("insurer", binary)).doesNotExist();
     }
@@ -132,14 +124,10 @@ class AttachmentsIT extends Ward {
     void aTransactionCanBringTheBinaryThatItsDocumentNames() throws Exception {
         open("bundled");
         String name = "urn:uuid:" + UUID.randomUUID();
-        JsonArray entries = JsonArray.of(
-                entry("DocumentReference", document("bundled", JsonObject.of("url", name))),
-                entry("Binary", inline(1_000).put("resourceType", "Binary")).put("fullUrl", name));
+        JsonObject file = entry(inline(1_000).put("resourceType", "Binary")).put("fullUrl", name);
 
-        HttpResponse<Buffer> answer =
-                write("", JsonObject.of("resourceType", "Bundle", "type", "transaction", "entry", entries));
-
-        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(200);
+        HttpResponse<Buffer> answer = expect(
+                200, write("", bundle("transaction", entry(document("bundled", JsonObject.of("url", name))), file)));
         JsonArray answers = answer.bodyAsJsonObject().getJsonArray("entry");
         String binary =
                 attachmentOf(answers.getJsonObject(0).getJsonObject("resource")).getString("url");
@@ -154,9 +142,7 @@ class AttachmentsIT extends Ward {
     @Test
     void aReaderApprovesWhenItHasAGoodCopyAndNoSooner() throws Exception {
         String card = open("waiting");
-        assertThat(write("Observation", observation("first", "waiting").put("status", "preliminary"))
-                        .statusCode())
-                .isEqualTo(201);
+        expect(201, write("Observation", observation("first", "waiting").put("status", "preliminary")));
         String binary = upload(bytes(2_000));
         Path own = copy(OWN, binary);
         byte[] good = Files.readAllBytes(own);
@@ -164,7 +150,7 @@ class AttachmentsIT extends Ward {
         flipped[7] ^= 1;
         Files.write(own, flipped);
 
-        HttpResponse<Buffer> accepted = Laptop.await(request(HttpMethod.POST, "/fhir/DocumentReference")
+        HttpResponse<Buffer> accepted = await(request(OWN, HttpMethod.POST, "/fhir/DocumentReference")
                 .putHeader("prefer", "respond-async")
                 .sendJsonObject(document("waiting", JsonObject.of("url", binary))));
 
@@ -193,9 +179,7 @@ class AttachmentsIT extends Ward {
                 .getString("change");
 
         until(
-                () -> Laptop.await(laptop.request(
-                                        laptop.client().get(laptop.port(OWN), "127.0.0.1", "/v1/proposals/" + change),
-                                        OWN)
+                () -> await(request(OWN, HttpMethod.GET, "/v1/proposals/" + change)
                                 .putHeader("prefer", "wait=1")
                                 .send())
                         .bodyAsString(),
@@ -231,34 +215,26 @@ class AttachmentsIT extends Ward {
 
     @Test
     void anErasureDeletesTheFilesAndTheirKeysBeforeTheReceipts() throws Exception {
-        JsonObject opened = Laptop.await(
-                        laptop.post(OWN, "/v1/cards", change(patient("gone")).put("parties", JsonArray.of(OWN, OTHER))))
+        JsonObject opened = post(OWN, "/v1/cards", change(patient("gone")).put("parties", JsonArray.of(OWN, OTHER)))
                 .bodyAsJsonObject();
         proposal(OWN, opened.getString("change"));
         String binary = upload(bytes(3_000));
-        assertThat(write("DocumentReference", document("gone", JsonObject.of("url", binary)))
-                        .statusCode())
-                .isEqualTo(201);
+        expect(201, write("DocumentReference", document("gone", JsonObject.of("url", binary))));
         assertThat(copy(OTHER, binary)).exists();
 
-        String erasure = Laptop.await(laptop.post(
+        String erasure = post(
                         OWN,
                         "/v1/cards/%s/erasures".formatted(opened.getString("card")),
-                        JsonObject.of("section", "medical")))
+                        JsonObject.of("section", "medical"))
                 .bodyAsJsonObject()
                 .getString("change");
         until(() -> get(OTHER, "/v1/erasures").bodyAsString(), open -> open.contains(erasure));
-        Laptop.await(laptop.post(OTHER, "/v1/erasures/" + erasure + "/answer", JsonObject.of("approve", true)));
+        post(OTHER, "/v1/erasures/" + erasure + "/answer", JsonObject.of("approve", true));
 
-        until(
-                () -> proposal(OWN, erasure)
-                        .getJsonObject("erasure")
-                        .getJsonArray("receipts")
-                        .size(),
-                receipts -> receipts == 2);
+        until(() -> arrayAt(proposal(OWN, erasure), "/erasure/receipts").size(), receipts -> receipts == 2);
         for (String holder : List.of(OWN, OTHER)) {
             assertThat(copy(holder, binary)).doesNotExist();
-            assertThat(get(holder, "/fhir/" + binary).statusCode()).isEqualTo(404);
+            expect(404, get(holder, "/fhir/" + binary));
         }
     }
 
@@ -277,15 +253,10 @@ class AttachmentsIT extends Ward {
     }
 
     private static JsonObject document(String patient, JsonObject attachment) {
-        return JsonObject.of(
-                "resourceType",
-                "DocumentReference",
-                "status",
-                "current",
-                "subject",
-                JsonObject.of("reference", "Patient/" + patient),
-                "content",
-                JsonArray.of(JsonObject.of("attachment", attachment)));
+        return json("""
+                {resourceType: 'DocumentReference', status: 'current', subject: {reference: ?},
+                 content: [{attachment: ?}]}
+                """, "Patient/" + patient, attachment);
     }
 
     private static JsonObject attachmentOf(JsonObject document) {
@@ -293,18 +264,12 @@ class AttachmentsIT extends Ward {
         return document.getJsonArray("content").getJsonObject(0).getJsonObject("attachment");
     }
 
-    private static JsonObject entry(String type, JsonObject resource) {
-        return JsonObject.of("resource", resource, "request", JsonObject.of("method", "POST", "url", type));
-    }
-
     private static String upload(byte[] bytes) throws Exception {
-        HttpResponse<Buffer> answer = send(Buffer.buffer(bytes));
-        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(201);
-        return answer.getHeader("location").replaceFirst(".*/fhir/", "");
+        return expect(201, send(Buffer.buffer(bytes))).getHeader("location").replaceFirst(".*/fhir/", "");
     }
 
     private static HttpResponse<Buffer> send(Buffer pdf) throws Exception {
-        return Laptop.await(request(HttpMethod.POST, "/fhir/Binary")
+        return await(request(OWN, HttpMethod.POST, "/fhir/Binary")
                 .putHeader("content-type", "application/pdf")
                 .sendBuffer(pdf));
     }
@@ -319,23 +284,14 @@ class AttachmentsIT extends Ward {
 
     private static HttpResponse<Buffer> decided(HttpMethod method, String path, JsonObject resource) {
         return until(
-                () -> Laptop.await(request(method, "/fhir/" + path)
+                () -> await(request(OWN, method, "/fhir/" + path)
                         .putHeader("content-type", JSON)
                         .sendBuffer(resource.toBuffer())),
                 answer -> answer.statusCode() < 503);
     }
 
-    private static HttpRequest<Buffer> request(HttpMethod method, String path) {
-        return laptop.request(laptop.client().request(method, laptop.port(OWN), "127.0.0.1", path), OWN);
-    }
-
-    private static HttpResponse<Buffer> get(String organization, String path) throws Exception {
-        return Laptop.await(laptop.get(organization, organization, path));
-    }
-
     private static int asPatient(String patient, String binary) throws Exception {
-        return Laptop.await(laptop.client()
-                        .get(laptop.port(OTHER), "127.0.0.1", "/fhir/" + binary)
+        return await(laptop.anonymous(OTHER, HttpMethod.GET, "/fhir/" + binary)
                         .bearerTokenAuthentication(laptop.patientToken(OTHER, patient))
                         .send())
                 .statusCode();
@@ -344,9 +300,5 @@ class AttachmentsIT extends Ward {
     private static Path copy(String organization, String binary) {
         String name = binary.substring("Binary/".length());
         return directory.resolve(Path.of("views", organization, "attachments-of-view.db", name.substring(0, 2), name));
-    }
-
-    private static <T> T until(Callable<T> asking, Predicate<T> good) {
-        return Awaitility.await().pollDelay(Duration.ZERO).atMost(PATIENCE).until(asking, good);
     }
 }

@@ -1,10 +1,13 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.processes.Samples;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
@@ -13,9 +16,7 @@ import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -26,74 +27,47 @@ class CorrectedClaimIT extends Ward {
     /** So that it knows where the others are. */
     @BeforeAll
     void startBillingOfficeLast() throws Exception {
-        laptop.stop(OFFICE);
-        laptop.start(OFFICE);
+        restart(OFFICE);
     }
 
     @Test
     void aCorrectedClaimReplacesItsPriorWhichIsShownAndCanNoLongerBePaid() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         String visit = submit("hospital-a", changes(card), encounter(patient)).getString("change");
-        assertThat(proposal(OFFICE, visit).getString("state")).isEqualTo("committed");
+        committed(OFFICE, visit);
         String first = created(fhir("Claim", claim(patient, 100)));
         JsonObject corrected = claim(patient, 120)
                 .put(
                         "related",
                         new JsonArray()
-                                .add(new JsonObject()
-                                        .put("claim", reference("Claim/" + first))
-                                        .put("relationship", coded("prior"))));
+                                .add(json("{claim: ?, relationship: ?}", reference("Claim/" + first), coded("prior"))));
 
         String second = created(fhir("Claim", corrected));
 
         assertThat(section("insurer", card, "billing").stream().map(JsonObject.class::cast))
                 .extracting(entry -> entry.getString("id") + " " + entry.getString("replacedBy"))
                 .containsExactlyInAnyOrder(first + " Claim/" + second, second + " null");
-        JsonObject replaced = read("Claim/" + first);
+        JsonObject replaced = read(OFFICE, "/fhir/Claim/" + first);
         assertThat(replaced.getJsonObject("meta").getJsonArray("tag").getJsonObject(0))
-                .isEqualTo(new JsonObject()
-                        .put("system", "https://countersign.health/states")
-                        .put("code", "replaced")
-                        .put("display", "Replaced by Claim/" + second));
-        assertThat(read("Claim/" + second).getJsonObject("meta").containsKey("tag"))
+                .isEqualTo(json(
+                        "{system: 'https://countersign.health/states', code: 'replaced', display: ?}",
+                        "Replaced by Claim/" + second));
+        assertThat(read(OFFICE, "/fhir/Claim/" + second).getJsonObject("meta").containsKey("tag"))
                 .isFalse();
         assertThat(fhir("PaymentNotice", payment(first)).bodyAsString()).contains("claim-replaced");
         created(fhir("PaymentNotice", payment(second)));
     }
 
     private static HttpResponse<Buffer> fhir(String type, JsonObject resource) throws Exception {
-        return await(laptop.request(laptop.client().post(laptop.port(OFFICE), "127.0.0.1", "/fhir/" + type), OFFICE)
-                .putHeader("prefer", "wait=20")
-                .sendJsonObject(resource));
-    }
-
-    private static JsonObject read(String path) throws Exception {
-        return await(laptop.get(OFFICE, OFFICE, "/fhir/" + path)).bodyAsJsonObject();
+        return await(request(OFFICE, HttpMethod.POST, "/fhir/" + type).sendJsonObject(resource));
     }
 
     private static String created(HttpResponse<Buffer> answer) {
-        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(201);
-        return answer.bodyAsJsonObject().getString("id");
-    }
-
-    private static JsonObject encounter(String patient) {
-        return new JsonObject()
-                .put("resourceType", "Encounter")
-                .put("id", "e1")
-                .put("status", "finished")
-                .put("class", new JsonObject().put("code", "AMB"))
-                .put("subject", reference("Patient/" + patient))
-                .put("period", new JsonObject().put("start", "2026-03-01").put("end", "2026-03-01"));
+        return expect(201, answer).bodyAsJsonObject().getString("id");
     }
 
     private static JsonObject claim(String patient, int total) {
         JsonObject money = new JsonObject().put("value", total).put("currency", "USD");
-        JsonObject item = new JsonObject()
-                .put("sequence", 1)
-                .put("productOrService", new JsonObject().put("text", "visit"))
-                .put("net", money)
-                .put("encounter", new JsonArray().add(reference("Encounter/e1")));
         return new JsonObject()
                 .put("resourceType", "Claim")
                 .put("status", "active")
@@ -103,64 +77,49 @@ class CorrectedClaimIT extends Ward {
                 .put("created", "2026-03-10")
                 .put("provider", new JsonObject().put("display", "Practice A"))
                 .put("priority", coded("normal"))
+                .put("insurance", new JsonArray().add(json("{sequence: 1, focal: true, coverage: {display: 'Plan'}}")))
                 .put(
-                        "insurance",
+                        "item",
                         new JsonArray()
-                                .add(new JsonObject()
-                                        .put("sequence", 1)
-                                        .put("focal", true)
-                                        .put("coverage", new JsonObject().put("display", "Plan"))))
-                .put("item", new JsonArray().add(item))
+                                .add(json(
+                                        "{sequence: 1, productOrService: {text: 'visit'}, net: ?, encounter: [?]}",
+                                        money,
+                                        reference("Encounter/e1"))))
                 .put("total", money);
     }
 
     private static JsonObject payment(String claim) {
-        return new JsonObject()
-                .put("resourceType", "PaymentNotice")
-                .put("status", "active")
-                .put("request", reference("Claim/" + claim))
-                .put("created", "2026-03-20")
-                .put("payment", new JsonObject().put("display", "transfer"))
-                .put("recipient", new JsonObject().put("display", "Practice A"))
-                .put("amount", new JsonObject().put("value", 100).put("currency", "USD"));
+        return json("""
+                {resourceType: 'PaymentNotice', status: 'active', request: ?, created: '2026-03-20',
+                 payment: {display: 'transfer'}, recipient: {display: 'Practice A'}, amount: {value: 100,
+                 currency: 'USD'}}
+                """, reference("Claim/" + claim));
     }
 
     private static JsonObject coded(String code) {
         return new JsonObject().put("coding", new JsonArray(List.of(new JsonObject().put("code", code))));
     }
 
-    private static JsonObject reference(String text) {
-        return new JsonObject().put("reference", text);
-    }
-
     /** What each organization has to send of a sample, as a file without server names it. */
     private static List<String> send(String organization, List<JsonObject> resources) throws Exception {
-        JsonArray entries = new JsonArray();
-        resources.forEach(resource -> entries.add(new JsonObject()
-                .put("resource", resource)
-                .put(
-                        "request",
-                        new JsonObject().put("method", "POST").put("url", resource.getString("resourceType")))));
-        HttpResponse<Buffer> answer = await(
-                laptop.request(laptop.client().post(laptop.port(organization), "127.0.0.1", "/fhir"), organization)
-                        .putHeader("prefer", "wait=20, handling=lenient, return=minimal")
-                        .sendJsonObject(new JsonObject()
-                                .put("resourceType", "Bundle")
-                                .put("type", "batch")
-                                .put("entry", entries)));
-        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(200);
-        return answer.bodyAsJsonObject().getJsonArray("entry").stream()
+        JsonObject[] entries = resources.stream().map(Ward::entry).toArray(JsonObject[]::new);
+        return expect(
+                        200,
+                        await(request(organization, HttpMethod.POST, "/fhir")
+                                .putHeader("prefer", "wait=20, handling=lenient, return=minimal")
+                                .sendJsonObject(bundle("batch", entries))))
+                .bodyAsJsonObject()
+                .getJsonArray("entry")
+                .stream()
                 .map(entry -> ((JsonObject) entry).getJsonObject("response").encode())
                 .toList();
     }
 
     /** Care can be billed as soon as the ledger has confirmed it. */
     private static List<String> bill(List<JsonObject> claims) {
-        return Awaitility.await()
-                .atMost(PATIENCE)
-                .until(
-                        () -> send(OFFICE, claims),
-                        answers -> answers.stream().noneMatch(answer -> answer.contains("citation-missing")));
+        return until(
+                () -> send(OFFICE, claims),
+                answers -> answers.stream().noneMatch(answer -> answer.contains("citation-missing")));
     }
 
     private static Map<String, List<JsonObject>> sample(String name) throws IOException {

@@ -1,18 +1,19 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.platform.http.JsonText.at;
+import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** Bundles of FHIR clients, over HTTP. */
@@ -27,27 +28,12 @@ class FhirBundleIT extends Ward {
         return resource;
     }
 
-    private static JsonObject reference(String to) {
-        return new JsonObject().put("reference", to);
-    }
-
     private static JsonObject post(String urn, JsonObject resource) {
-        return new JsonObject()
-                .put("fullUrl", urn)
-                .put("resource", resource)
-                .put("request", new JsonObject().put("method", "POST").put("url", resource.getString("resourceType")));
+        return entry(resource).put("fullUrl", urn);
     }
 
     private static JsonObject get(String url) {
-        return new JsonObject()
-                .put("request", new JsonObject().put("method", "GET").put("url", url));
-    }
-
-    private static JsonObject bundle(String type, JsonObject... entries) {
-        return new JsonObject()
-                .put("resourceType", "Bundle")
-                .put("type", type)
-                .put("entry", new JsonArray(Arrays.asList(entries)));
+        return json("{request: {method: 'GET', url: ?}}", url);
     }
 
     private static Future<HttpResponse<Buffer>> send(JsonObject bundle) {
@@ -55,13 +41,13 @@ class FhirBundleIT extends Ward {
     }
 
     private static Future<HttpResponse<Buffer>> send(JsonObject bundle, int seconds) {
-        return laptop.request(laptop.client().post(laptop.port(A), "127.0.0.1", "/fhir"), A)
+        return request(A, HttpMethod.POST, "/fhir")
                 .putHeader("prefer", "wait=" + seconds)
                 .sendJsonObject(bundle);
     }
 
     private static List<String> statuses(HttpResponse<Buffer> answer) {
-        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(200);
+        expect(200, answer);
         return responses(answer, "status");
     }
 
@@ -103,14 +89,8 @@ class FhirBundleIT extends Ward {
         HttpResponse<Buffer> answer = await(send(batch));
 
         assertThat(statuses(answer))
-                .satisfiesExactly(
-                        read -> assertThat(read).startsWith("200"),
-                        made -> assertThat(made).startsWith("201"),
-                        made -> assertThat(made).startsWith("201"),
-                        made -> assertThat(made).startsWith("201"),
-                        made -> assertThat(made).startsWith("201"),
-                        nobodys -> assertThat(nobodys).startsWith("422"),
-                        wrong -> assertThat(wrong).startsWith("422"));
+                .extracting(status -> status.substring(0, 3))
+                .containsExactly("200", "201", "201", "201", "201", "422", "422");
         JsonArray entries = answer.bodyAsJsonObject().getJsonArray("entry");
         assertThat(entries.getJsonObject(0).getJsonObject("resource").getInteger("total"))
                 .isEqualTo(1);
@@ -162,15 +142,12 @@ class FhirBundleIT extends Ward {
             }
         }
 
-        List<HttpResponse<Buffer>> last = new ArrayList<>();
-        Awaitility.await().atMost(PATIENCE).until(() -> {
-            last.add(0, await(send(batch)));
-            return statuses(last.get(0)).stream().noneMatch(status -> status.startsWith("202"));
-        });
+        List<String> last = until(
+                () -> statuses(await(send(batch))), all -> all.stream().noneMatch(status -> status.startsWith("202")));
 
         assertThat(statuses(first)).containsExactly("202 Accepted", "202 Accepted", "422 Patient unknown");
         assertThat(responses(second, "location")).isEqualTo(responses(first, "location"));
-        assertThat(statuses(last.get(0))).containsExactly("201 Created", "201 Created", "422 Patient unknown");
+        assertThat(last).containsExactly("201 Created", "201 Created", "422 Patient unknown");
         assertThat(total("Condition?patient=" + id)).isEqualTo(2);
     }
 
@@ -181,12 +158,7 @@ class FhirBundleIT extends Ward {
     }
 
     private static int total(String search) throws Exception {
-        return await(send(bundle("batch", get(search))))
-                .bodyAsJsonObject()
-                .getJsonArray("entry")
-                .getJsonObject(0)
-                .getJsonObject("resource")
-                .getInteger("total");
+        return (Integer) at(await(send(bundle("batch", get(search)))).bodyAsJsonObject(), "/entry/0/resource/total");
     }
 
     @Test
@@ -201,10 +173,10 @@ class FhirBundleIT extends Ward {
         HttpResponse<Buffer> whole = await(send(bundle(
                 "transaction", post(urn(), condition("Patient/" + id)), post(urn(), condition("Patient/" + id)))));
 
-        assertThat(divided.statusCode()).isEqualTo(422);
+        expect(422, divided);
         assertThat(divided.bodyAsString()).contains("Bundle.entry[1].resource");
         assertThat(statuses(opened)).containsExactly("201 Created");
-        assertThat(wrong.statusCode()).isEqualTo(422);
+        expect(422, wrong);
         assertThat(wrong.bodyAsString()).contains("Bundle.entry[1].resource");
         assertThat(statuses(whole)).containsExactly("201 Created", "201 Created");
         assertThat(versions(whole)).hasSize(1);

@@ -1,6 +1,10 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.platform.http.JsonText.textAt;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.buffer.Buffer;
@@ -11,7 +15,6 @@ import io.vertx.ext.web.client.HttpResponse;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,7 +22,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** What FHIR clients do without being told to. JSON is written with single quotes here. */
@@ -31,11 +33,7 @@ class FhirDefaultsIT extends Ward {
     private static HttpResponse<Buffer> send(String organization, String request, Buffer body, String... headers)
             throws Exception {
         String[] line = request.split(" ", 2);
-        HttpRequest<Buffer> sent = laptop.request(
-                laptop.client()
-                        .request(
-                                HttpMethod.valueOf(line[0]), laptop.port(organization), "127.0.0.1", "/fhir" + line[1]),
-                organization);
+        HttpRequest<Buffer> sent = request(organization, HttpMethod.valueOf(line[0]), "/fhir" + line[1]);
         sent.putHeader(
                 "content-type", line[0].equals("PATCH") ? "application/json-patch+json" : "application/fhir+json");
         for (int place = 0; place < headers.length; place += 2) {
@@ -49,8 +47,7 @@ class FhirDefaultsIT extends Ward {
     }
 
     private static String said(int status, HttpResponse<Buffer> answer) {
-        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(status);
-        return answer.bodyAsString().replace('"', '\'');
+        return expect(status, answer).bodyAsString().replace('"', '\'');
     }
 
     private static String said(int status, String request, String body, String... headers) throws Exception {
@@ -82,14 +79,8 @@ class FhirDefaultsIT extends Ward {
         return said(200, "PATCH " + path, patch, "prefer", "wait=25");
     }
 
-    private static List<String> whatWasRead(String number) throws Exception {
-        String card = await(laptop.get(A, A, "/v1/cards?identifier=" + number))
-                .bodyAsJsonObject()
-                .getJsonArray("cards")
-                .getString(0);
-        return reads(A, card).stream()
-                .map(read -> ((JsonObject) read).getString("what"))
-                .toList();
+    private static List<String> whatWasRead(String number) {
+        return whatWasRead(A, textAt(read(A, "/v1/cards?identifier=" + number), "/cards/0"));
     }
 
     private static Buffer gzip(byte[] plain) throws IOException {
@@ -111,10 +102,8 @@ class FhirDefaultsIT extends Ward {
             {'resourceType':'Parameters','parameter':[{'name':'operation','part':[{'name':'type','valueCode':'replace'},
             {'name':'path','valueString':'Observation.status'},{'name':'value','valueCode':'amended'}]}]}""");
 
-        Awaitility.await()
-                .atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(said(200, send("hospital-b", "GET " + weight, Buffer.buffer())))
-                        .contains("'amended'", ":71.250}", ":0.00000010}", patient.substring(1)));
+        eventually(() -> assertThat(said(200, send("hospital-b", "GET " + weight, Buffer.buffer())))
+                .contains("'amended'", ":71.250}", ":0.00000010}", patient.substring(1)));
         assertThat(said(412, "PATCH " + weight, NOTE, "if-match", first)).contains("stale");
         assertThat(said(422, "PATCH " + weight, "[{'op':'remove','path':'/status'}]"))
                 .contains("Observation.status");
@@ -128,9 +117,7 @@ class FhirDefaultsIT extends Ward {
     void aPatchThatIsSentAgainWithoutAnAnswerIsAppliedOnce() throws Exception {
         String weight = weight(person("twice"));
         int first = send("PATCH " + weight, NOTE, "prefer", "respond-async").statusCode();
-        Awaitility.await()
-                .atMost(PATIENCE)
-                .until(() -> said(200, "GET " + weight, "").contains("again"));
+        until(() -> said(200, "GET " + weight, "").contains("again"));
 
         assertThat(first).isEqualTo(202);
         assertThat(patched(weight, NOTE)).containsOnlyOnce("again");
@@ -151,7 +138,7 @@ class FhirDefaultsIT extends Ward {
         String patient = person("bundled");
         String weight = weight(patient);
         String data =
-                Base64.getEncoder().encodeToString(HEAVIER.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+                Base64.getEncoder().encodeToString(HEAVIER.replace('\'', '"').getBytes(UTF_8));
         String patch = "{'resource':{'resourceType':'Binary','data':'%s'},'request':{'method':'PATCH','url':'%s'}}"
                 .formatted(data, weight);
         String others = Stream.of(
@@ -215,10 +202,7 @@ class FhirDefaultsIT extends Ward {
     void everyWayToReadGivesAPartThatCannotBeSaved() throws Exception {
         String patient = person("part");
         String weight = weight(patient);
-        String version = send("GET " + weight, "")
-                .bodyAsJsonObject()
-                .getJsonObject("meta")
-                .getString("versionId");
+        String version = textAt(send("GET " + weight, "").bodyAsJsonObject(), "/meta/versionId");
 
         for (String way : List.of(
                 weight + "?",
@@ -262,7 +246,7 @@ class FhirDefaultsIT extends Ward {
         HttpResponse<Buffer> plain = send("GET /metadata", "", "accept-encoding", "gzip;q=0");
         Buffer person =
                 gzip("{\"resourceType\":\"Patient\",\"name\":[{\"family\":\"Packed\"}],\"birthDate\":\"1970-01-01\"}"
-                        .getBytes(StandardCharsets.UTF_8));
+                        .getBytes(UTF_8));
 
         assertThat(packed.getHeader("content-encoding")).isEqualTo("gzip");
         assertThat(new GZIPInputStream(new ByteArrayInputStream(packed.body().getBytes())))
@@ -281,7 +265,7 @@ class FhirDefaultsIT extends Ward {
         HttpResponse<Buffer> packed = send("POST /Patient", person, "accept-encoding", "gzip", "prefer", "wait=25");
 
         assertThat(new GZIPInputStream(new ByteArrayInputStream(packed.body().getBytes())))
-                .asString(StandardCharsets.UTF_8)
+                .asString(UTF_8)
                 .contains(name);
     }
 

@@ -1,6 +1,9 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonText.textAt;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.member.store.reads.Reads;
@@ -23,8 +26,7 @@ class FhirIT extends Ward {
 
     private static Future<HttpResponse<Buffer>> send(
             String organization, HttpMethod method, String path, Map<String, String> headers, JsonObject body) {
-        HttpRequest<Buffer> request = laptop.request(
-                laptop.client().request(method, laptop.port(organization), "127.0.0.1", "/fhir" + path), organization);
+        HttpRequest<Buffer> request = request(organization, method, "/fhir" + path);
         headers.forEach(request::putHeader);
         return body == null ? request.send() : request.sendJsonObject(body);
     }
@@ -39,41 +41,26 @@ class FhirIT extends Ward {
     }
 
     private static JsonObject person(String number) {
-        return new JsonObject()
-                .put("resourceType", "Patient")
-                .put(
-                        "identifier",
-                        new JsonArray()
-                                .add(new JsonObject().put("system", "urn:mrn").put("value", number)))
-                .put(
-                        "name",
-                        new JsonArray()
-                                .add(new JsonObject().put("family", "Example").put("text", number)))
-                .put("birthDate", "1980-01-02");
+        return json("""
+                {resourceType: 'Patient', identifier: [{system: 'urn:mrn', value: ?}], name: [{family: 'Example',
+                 text: ?}], birthDate: '1980-01-02'}
+                """, number, number);
     }
 
     private static JsonObject created(HttpResponse<Buffer> answer) {
-        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(201);
-        return answer.bodyAsJsonObject();
+        return expect(201, answer).bodyAsJsonObject();
     }
 
     private static JsonObject condition(String patient) {
-        return new JsonObject()
-                .put("resourceType", "Condition")
-                .put("subject", new JsonObject().put("reference", "Patient/" + patient))
-                .put("recordedDate", "2026-01-01")
-                .put("code", new JsonObject().put("text", "Migraine"));
+        return json("""
+                {resourceType: 'Condition', subject: {reference: ?}, recordedDate: '2026-01-01',
+                 code: {text: 'Migraine'}}
+                """, "Patient/" + patient);
     }
 
     private static String codeOf(HttpResponse<Buffer> answer) {
         assertThat(answer.getHeader("content-type")).startsWith("application/fhir+json");
-        return answer.bodyAsJsonObject()
-                .getJsonArray("issue")
-                .getJsonObject(0)
-                .getJsonObject("details")
-                .getJsonArray("coding")
-                .getJsonObject(0)
-                .getString("code");
+        return textAt(answer.bodyAsJsonObject(), "/issue/0/details/coding/0/code");
     }
 
     @Test
@@ -93,8 +80,8 @@ class FhirIT extends Ward {
         HttpResponse<Buffer> stale =
                 await(send(A, HttpMethod.PUT, path, Map.of(), changed.copy().put("gender", "male")));
 
-        assertThat(saved.statusCode()).as(saved.bodyAsString()).isEqualTo(200);
-        assertThat(stale.statusCode()).isEqualTo(412);
+        expect(200, saved);
+        expect(412, stale);
         assertThat(stale.getHeader("etag")).isEqualTo(saved.getHeader("etag"));
         assertThat(get(path + "/_history").bodyAsJsonObject().getJsonArray("entry"))
                 .hasSize(2);
@@ -130,30 +117,24 @@ class FhirIT extends Ward {
                 .put("subject", new JsonObject().put("reference", "#p"))
                 .put("encounter", new JsonObject().put("reference", "Patient/" + patient));
 
-        HttpResponse<Buffer> answer = post("Condition", Map.of(), mixed);
-
-        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(422);
+        expect(422, post("Condition", Map.of(), mixed));
     }
 
     @Test
     void aRecordNeedsAPatientAndAMisspeltParameterAnError() throws Exception {
-        HttpResponse<Buffer> nobody = post("Condition", Map.of(), condition("nobody"));
-
-        assertThat(nobody.statusCode()).as(nobody.bodyAsString()).isEqualTo(422);
+        HttpResponse<Buffer> nobody = expect(422, post("Condition", Map.of(), condition("nobody")));
         assertThat(codeOf(nobody)).isEqualTo("patient-unknown");
-        assertThat(get("/Condition?patiemt=1").statusCode()).isEqualTo(400);
-        assertThat(get("/Nothing").statusCode()).isEqualTo(404);
+        expect(400, get("/Condition?patiemt=1"));
+        expect(404, get("/Nothing"));
         assertThat(codeOf(get("/Patient/nobody"))).isEqualTo("not-found");
     }
 
     @Test
     void whoWritesNoClaimsIsToldSoWhateverTheClaimNames() throws Exception {
         String patient = created(post("Patient", Map.of(), person("billed"))).getString("id");
-        org.awaitility.Awaitility.await()
-                .atMost(PATIENCE)
-                .until(() -> await(send("insurer", HttpMethod.GET, "/Patient/" + patient, Map.of(), null))
-                                .statusCode()
-                        == 200);
+        until(() -> await(send("insurer", HttpMethod.GET, "/Patient/" + patient, Map.of(), null))
+                        .statusCode()
+                == 200);
         String claimed = """
             {"resourceType": "Claim", "status": "active", "use": "claim", "type": {"text": "professional"},
             "patient": {"reference": "Patient/%s"}, "created": "2026-03-10", "provider": {"display": "Dr. A"},
@@ -164,22 +145,18 @@ class FhirIT extends Ward {
         JsonObject claim = new JsonObject(claimed.formatted(patient));
 
         for (String organization : List.of("insurer", A)) {
-            HttpResponse<Buffer> refused = await(send(organization, HttpMethod.POST, "/Claim", Map.of(), claim));
-
-            assertThat(refused.statusCode()).as(refused.bodyAsString()).isEqualTo(403);
+            HttpResponse<Buffer> refused =
+                    expect(403, await(send(organization, HttpMethod.POST, "/Claim", Map.of(), claim)));
             assertThat(codeOf(refused)).isEqualTo("forbidden");
         }
     }
 
     @Test
     void whoDoesNotWaitAsksLater() throws Exception {
-        HttpResponse<Buffer> answer = post("Patient", Map.of("prefer", "respond-async"), person("later"));
-        assertThat(answer.statusCode()).isEqualTo(202);
+        HttpResponse<Buffer> answer = expect(202, post("Patient", Map.of("prefer", "respond-async"), person("later")));
         String status = answer.getHeader("content-location").replaceFirst(".*/fhir", "");
 
-        org.awaitility.Awaitility.await()
-                .atMost(PATIENCE)
-                .until(() -> get(status).statusCode() == 200);
+        until(() -> get(status).statusCode() == 200);
 
         JsonObject entry = get(status).bodyAsJsonObject().getJsonArray("entry").getJsonObject(0);
         assertThat(entry.getJsonObject("response").getString("status")).startsWith("201");
@@ -190,29 +167,26 @@ class FhirIT extends Ward {
         JsonObject patient = created(post("Patient", Map.of(), person("traced")));
         String id = patient.getString("id");
         String change = patient.getJsonObject("meta").getString("versionId");
-        String card = await(laptop.get(A, A, "/v1/cards?identifier=traced"))
-                .bodyAsJsonObject()
-                .getJsonArray("cards")
-                .getString(0);
+        String card =
+                read(A, "/v1/cards?identifier=traced").getJsonArray("cards").getString(0);
         Map<String, String> known = Map.of("if-none-match", "W/\"" + change + "\"");
 
-        assertThat(await(send(A, HttpMethod.GET, "/Patient/" + id, known, null)).statusCode())
-                .isEqualTo(304);
+        expect(304, await(send(A, HttpMethod.GET, "/Patient/" + id, known, null)));
         get("/Condition?patient=" + id);
         get("/Observation?_summary=count&patient=" + id);
         get("/_async/" + change);
         get("/Patient?identifier=stranger");
         get("/Patient/stranger");
-        await(laptop.get(A, A, "/v1/cards?identifier=stranger"));
+        get(A, "/v1/cards?identifier=stranger");
 
-        assertThat(whatWasRead(card))
+        assertThat(whatWasRead(A, card))
                 .contains(
                         "search",
                         "fhir Patient/" + id,
                         "fhir search Condition?patient=" + id,
                         "fhir search Observation?_summary=count&patient=" + id,
                         "fhir _async/" + change);
-        assertThat(whatWasRead(Reads.NOBODY.value()))
+        assertThat(whatWasRead(A, Reads.NOBODY.value()))
                 .contains(
                         "fhir search Patient?identifier=stranger",
                         "fhir Patient/stranger",
@@ -220,26 +194,13 @@ class FhirIT extends Ward {
                 .doesNotContain("fhir Patient"); // nobody who only writes has learned anything
     }
 
-    private static List<String> whatWasRead(String card) throws Exception {
-        return reads(A, card).stream()
-                .map(read -> ((JsonObject) read).getString("what"))
-                .toList();
-    }
-
     @Test
     void whatThisServiceCanDoIsToldToAnybody() throws Exception {
-        HttpResponse<Buffer> metadata = await(laptop.client()
-                .get(laptop.port(A), "127.0.0.1", "/fhir/metadata")
-                .send());
-
-        assertThat(metadata.statusCode()).isEqualTo(200);
+        HttpResponse<Buffer> metadata = expect(
+                200, await(laptop.anonymous(A, HttpMethod.GET, "/fhir/metadata").send()));
         assertThat(metadata.getHeader("access-control-allow-origin")).isEqualTo("*");
         assertThat(metadata.bodyAsJsonObject().getString("fhirVersion")).isEqualTo("4.0.1");
-        assertThat(await(laptop.client()
-                                .get(laptop.port(A), "127.0.0.1", "/fhir/Patient")
-                                .send())
-                        .statusCode())
-                .isEqualTo(401);
+        expect(401, await(laptop.anonymous(A, HttpMethod.GET, "/fhir/Patient").send()));
     }
 
     @Test

@@ -1,5 +1,8 @@
 package health.countersign.member;
 
+import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonText.textAt;
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.OrganizationId;
@@ -22,6 +25,7 @@ import health.countersign.member.view.ProposalReport;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.LocalIssuer;
+import health.countersign.platform.auth.Pinned;
 import health.countersign.platform.http.Bearer;
 import health.countersign.platform.http.HttpApi;
 import health.countersign.platform.http.HttpSettings;
@@ -48,7 +52,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,10 +85,7 @@ class FhirPatienceTest {
         LocalIssuer issuer = LocalIssuer.at(directory.resolve("issuer.key"), ISSUER, InstantSource.system());
         issuer.publish(directory.resolve("jwks.json"));
         token = issuer.issue("api", HOSPITAL, "test", Set.of(Scopes.READ, Scopes.WRITE));
-        Map<String, Object> pinned =
-                Map.of("issuer", ISSUER, "jwks", directory.resolve("jwks.json").toString());
-        AuthSettings auth =
-                Settings.of(AuthSettings.class, Map.of("audience", "api", "issuers", Map.of("local", pinned)));
+        AuthSettings auth = Pinned.auth("api", ISSUER, directory.resolve("jwks.json"));
         Authenticator authenticator = await(Authenticator.open(vertx, auth, InstantSource.system()));
         HttpSettings http = Settings.of(HttpSettings.class, Map.of("port", 0));
         Router router = HttpApi.router(vertx, http);
@@ -182,11 +182,7 @@ class FhirPatienceTest {
         HttpResponse<Buffer> answer = send("", bundle("batch"), "handling=strict");
 
         assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(200);
-        assertThat(answer.bodyAsJsonObject()
-                        .getJsonArray("entry")
-                        .getJsonObject(0)
-                        .getJsonObject("response")
-                        .getString("status"))
+        assertThat(textAt(answer.bodyAsJsonObject(), "/entry/0/response/status"))
                 .startsWith("202");
     }
 
@@ -241,16 +237,9 @@ class FhirPatienceTest {
     }
 
     private static JsonObject bundle(String type) {
-        JsonObject entry = new JsonObject()
-                .put("resource", patient())
-                .put("request", new JsonObject().put("method", "POST").put("url", "Patient"));
-        return new JsonObject()
-                .put("resourceType", "Bundle")
-                .put("type", type)
-                .put("entry", new JsonArray().add(entry));
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.await(1, TimeUnit.MINUTES);
+        return json(
+                "{resourceType: 'Bundle', type: ?, entry: [{resource: ?, request: {method: 'POST', url: 'Patient'}}]}",
+                type,
+                patient());
     }
 }

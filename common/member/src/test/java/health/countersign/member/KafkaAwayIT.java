@@ -1,6 +1,6 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.processes.LongCampaign;
@@ -8,8 +8,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
-import java.util.UUID;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** A patient must be treated also while no broker is there. */
@@ -17,25 +15,19 @@ import org.junit.jupiter.api.Test;
 class KafkaAwayIT extends Ward {
     @Test
     void aServiceThatStartsWithoutKafkaAnswersFromItsViewAndSaysThatItMayBeOld() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         submit("hospital-a", changes(card), observation("o1", patient));
-        Awaitility.await()
-                .atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(section("clinic", card, "medical")).hasSize(1));
+        eventually(() -> assertThat(section("clinic", card, "medical")).hasSize(1));
         laptop.stop("clinic");
         laptop.broker.close();
 
         laptop.start("clinic");
 
-        HttpResponse<Buffer> found = await(laptop.get("clinic", "clinic", "/fhir/Observation?patient=" + patient));
-        assertThat(found.statusCode()).as(found.bodyAsString()).isEqualTo(200);
+        HttpResponse<Buffer> found = expect(200, get("clinic", "/fhir/Observation?patient=" + patient));
         assertThat(found.getHeader("warning")).isNotEmpty();
         assertThat(found.bodyAsJsonObject().getInteger("total")).isEqualTo(1);
         assertThat(found.bodyAsString()).contains("view-behind");
-        JsonObject read =
-                await(laptop.get("clinic", "clinic", "/v1/cards/" + card)).bodyAsJsonObject();
+        JsonObject read = read("clinic", "/v1/cards/" + card);
         assertThat(read.getJsonArray("flags"))
                 .isEqualTo(new JsonArray().add(new JsonObject().put("code", "view-behind")));
         assertThat(laptop.readiness("clinic")).isEqualTo(200);

@@ -1,5 +1,8 @@
 package health.countersign.member;
 
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
+
 import health.countersign.domain.OrganizationId;
 import health.countersign.embedded.broker.BrokerSettings;
 import health.countersign.embedded.broker.DiskCopy;
@@ -23,6 +26,7 @@ import health.countersign.member.review.RuleBook;
 import health.countersign.member.review.RuleSettings;
 import health.countersign.member.review.rule.SharedRules;
 import health.countersign.member.store.Database;
+import health.countersign.member.store.engine.Durability;
 import health.countersign.member.store.engine.StoreSettings;
 import health.countersign.member.store.proposal.Outbox;
 import health.countersign.member.submit.Author;
@@ -53,6 +57,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpRequest;
@@ -72,7 +77,6 @@ import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
-import org.awaitility.Awaitility;
 
 /** A whole consortium in this JVM: real broker, real ledger rules, a validator, five members behind HTTP. */
 final class Laptop {
@@ -97,6 +101,15 @@ final class Laptop {
     private String validator;
     private final Map<String, String> tokens = new ConcurrentHashMap<>();
 
+    /** Each member keeps its read model in a file. */
+    Laptop(Path directory) throws Exception {
+        this(directory, inFiles(directory));
+    }
+
+    static Function<OrganizationId, StoreSettings> inFiles(Path directory) {
+        return id -> StoreSettings.sqlite(file(directory, id), Durability.PROCESS);
+    }
+
     Laptop(Path directory, Function<OrganizationId, StoreSettings> stores) throws Exception {
         this.directory = directory;
         this.stores = stores;
@@ -112,9 +125,7 @@ final class Laptop {
         startBroker("broker");
         for (Transaction genesis : founded.genesis()) {
             await(ledger.post(genesis));
-            Awaitility.await()
-                    .atMost(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                    .until(() -> await(ledger.find(genesis.id())).isPresent());
+            until(() -> await(ledger.find(genesis.id())).isPresent());
         }
     }
 
@@ -150,7 +161,7 @@ final class Laptop {
                 founding.file());
     }
 
-    void start(String organization) throws Exception {
+    void start(String organization) {
         OrganizationId id = new OrganizationId(organization);
         PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         Health health = new Health(metrics);
@@ -170,11 +181,11 @@ final class Laptop {
                 : Optional.empty();
     }
 
-    void stop(String organization) throws Exception {
+    void stop(String organization) {
         stop(members.remove(new OrganizationId(organization)));
     }
 
-    void stop(MemberVerticle member) throws Exception {
+    void stop(MemberVerticle member) {
         await(vertx.undeploy(member.deploymentID()));
     }
 
@@ -293,12 +304,12 @@ final class Laptop {
     }
 
     /** The status of a member's {@code /readyz}. */
-    int readiness(String organization) throws Exception {
+    int readiness(String organization) {
         return health(organization).statusCode();
     }
 
     /** What a member says of its health. */
-    HttpResponse<Buffer> health(String organization) throws Exception {
+    HttpResponse<Buffer> health(String organization) {
         return await(
                 client.get(managementPort(organization), "127.0.0.1", "/readyz").send());
     }
@@ -314,6 +325,11 @@ final class Laptop {
 
     Future<HttpResponse<Buffer>> post(String service, String path, JsonObject body) {
         return request(client.post(port(service), "127.0.0.1", path), service).sendJsonObject(body);
+    }
+
+    /** A request without a token. */
+    HttpRequest<Buffer> anonymous(String service, HttpMethod method, String path) {
+        return client.request(method, port(service), "127.0.0.1", path);
     }
 
     HttpRequest<Buffer> request(HttpRequest<Buffer> request, String caller) {
@@ -334,25 +350,15 @@ final class Laptop {
         return issuer.issueToPatient(AUDIENCE, new OrganizationId(organization), patient);
     }
 
-    WebClient client() {
-        return client;
-    }
-
     int port(String service) {
         return members.get(new OrganizationId(service)).port();
-    }
-
-    static <T> T await(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
     /** A broker that outlives its directory ends the whole JVM, so it is closed whatever else fails. */
     void close() throws Exception {
         EmbeddedBroker last = broker;
         try (last) {
-            for (OrganizationId id : List.copyOf(members.keySet())) {
-                stop(id.value());
-            }
+            stopMembers();
             await(vertx.close());
         }
     }

@@ -1,7 +1,8 @@
 package health.countersign.member;
 
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.embedded.broker.DiskCopy;
 import health.countersign.processes.LongCampaign;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,7 +29,6 @@ class LostEndIT extends Ward {
     void whatTheBrokerHadConfirmedAndLostIsCommittedAndEachSectionCanBeWritten(boolean allStop) throws Exception {
         Map<String, String> patients = new HashMap<>();
         for (int i = 0; i < CARDS; i++) {
-            String patient = UUID.randomUUID().toString();
             patients.put(open(patient), patient);
         }
         DiskCopy before = laptop.brokerDisk();
@@ -51,22 +50,16 @@ class LostEndIT extends Ward {
             laptop.start();
         }
 
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(acknowledged)
-                        .allSatisfy(each -> assertThat(proposal("hospital-a", each.getString("change"))
-                                        .getString("state"))
-                                .isEqualTo("committed")));
+        eventually(() -> assertThat(acknowledged).allSatisfy(each -> committed("hospital-a", each)));
         for (Map.Entry<String, String> card : patients.entrySet()) {
-            JsonObject next = submit("hospital-b", changes(card.getKey()), observation("next", card.getValue()));
-            assertThat(proposal("hospital-b", next.getString("change")).getString("state"))
-                    .isEqualTo("committed");
+            commit("hospital-b", card.getKey(), observation("next", card.getValue()));
         }
     }
 
     private static List<JsonObject> acknowledged(List<Future<HttpResponse<Buffer>>> sent) throws Exception {
         List<JsonObject> acknowledged = new ArrayList<>();
         for (Future<HttpResponse<Buffer>> each : sent) {
-            HttpResponse<Buffer> answer = Laptop.await(each);
+            HttpResponse<Buffer> answer = await(each);
             assertThat(answer.statusCode()).as(answer.bodyAsString()).isIn(202, 503);
             if (answer.statusCode() == 202) { // a busy machine takes in fewer at once
                 acknowledged.add(answer.bodyAsJsonObject());

@@ -1,8 +1,14 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonText.objectAt;
+import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.platform.http.JsonText.textAt;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
+import static health.countersign.processes.Eventually.waitFor;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
@@ -14,6 +20,7 @@ import health.countersign.member.store.reads.ReadAudit;
 import health.countersign.platform.log.Topic;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
@@ -28,27 +35,23 @@ import org.junit.jupiter.api.Test;
 class MemberIT extends Ward {
     @Test
     void anObservationGoesFromPostThroughReviewAndSealToTheCard() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         JsonObject sent = submit("hospital-a", changes(card), observation("obs-1", patient));
 
         JsonObject proposal = proposal("hospital-a", sent.getString("change"));
 
         assertThat(proposal.getString("state")).as(proposal.encodePrettily()).isEqualTo("committed");
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(
-                                proposal("hospital-a", sent.getString("change")).getJsonArray("approvals").stream()
-                                        .map(approval -> ((JsonObject) approval).getString("basis")))
-                        .contains("content", "header"));
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        eventually(() -> assertThat(proposal("hospital-a", sent.getString("change")).getJsonArray("approvals").stream()
+                        .map(approval -> ((JsonObject) approval).getString("basis")))
+                .contains("content", "header"));
+        eventually(() -> {
             JsonArray entries = section("clinic", card, "medical");
             assertThat(entries).hasSize(1);
             assertThat(entries.getJsonObject(0).getString("version")).isEqualTo(sent.getString("change"));
         });
         assertThat(section("insurer", card, "medical")).isEmpty();
         assertThat(section("insurer", card, "identity")).hasSize(1);
-        JsonObject history = await(laptop.get("clinic", "clinic", "/v1/cards/" + card + "/history"))
-                .bodyAsJsonObject();
+        JsonObject history = read("clinic", "/v1/cards/" + card + "/history");
         assertThat(history.getJsonArray("changes")).hasSize(2);
         assertThat(history.getJsonArray("changes").getJsonObject(1).getJsonArray("sealedBy"))
                 .hasSize(3);
@@ -56,87 +59,66 @@ class MemberIT extends Ward {
 
     @Test
     void aRefusedChangeSaysWhoRefusedAndWhy() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         JsonObject second = submit("hospital-b", changes(card), patient("another"));
 
         JsonObject proposal = proposal("hospital-b", second.getString("change"));
 
         assertThat(proposal.getString("state")).as(proposal.encodePrettily()).isEqualTo("rejected");
-        JsonObject reason = proposal.getJsonArray("refusals")
-                .getJsonObject(0)
-                .getJsonArray("reasons")
-                .getJsonObject(0);
+        JsonObject reason = objectAt(proposal, "/refusals/0/reasons/0");
         assertThat(reason.getString("code")).isEqualTo("patient-second");
         assertThat(reason.getString("sentence")).isNotEmpty();
     }
 
     @Test
     void twoOrganizationsThatStartASectionAtOnceBothGetTheirChangesIn() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
-        await().atMost(PATIENCE)
-                .until(() -> section("hospital-b", card, "identity").size() == 1);
+        until(() -> section("hospital-b", card, "identity").size() == 1);
         Future<HttpResponse<Buffer>> one = laptop.post("hospital-a", changes(card), change(observation("a", patient)));
         Future<HttpResponse<Buffer>> two = laptop.post("hospital-b", changes(card), change(observation("b", patient)));
-        assertThat(await(one).statusCode()).isEqualTo(202);
-        assertThat(await(two).statusCode()).isEqualTo(202);
+        expect(202, await(one));
+        expect(202, await(two));
 
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(section("clinic", card, "medical")).hasSize(2));
+        eventually(() -> assertThat(section("clinic", card, "medical")).hasSize(2));
     }
 
     @Test
     void whatAnotherOrganizationWroteStaysUntilItsVersionIsNamed() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         JsonObject theirs = submit("hospital-a", changes(card), observation("1", patient));
-        assertThat(proposal("clinic", theirs.getString("change")).getString("state"))
-                .isEqualTo("committed");
+        committed("clinic", theirs);
         JsonObject another = observation("1", patient).put("status", "preliminary");
 
-        HttpResponse<Buffer> refused = await(laptop.post("clinic", changes(card), change(another)));
-
-        assertThat(refused.statusCode()).as(refused.bodyAsString()).isEqualTo(409);
+        HttpResponse<Buffer> refused = expect(409, post("clinic", changes(card), change(another)));
         assertThat(refused.bodyAsJsonObject().getString("code")).isEqualTo("base-missing");
         JsonObject current = refused.bodyAsJsonObject().getJsonArray("current").getJsonObject(0);
         assertThat(current)
-                .isEqualTo(new JsonObject()
-                        .put("entry", "Observation/1")
-                        .put("version", theirs.getString("change"))
-                        .put("author", "hospital-a"));
+                .isEqualTo(
+                        json("{entry: 'Observation/1', version: ?, author: 'hospital-a'}", theirs.getString("change")));
         assertThat(reads("clinic", card).encode()).contains("\"what\":\"refused change\"");
         assertThat(section("clinic", card, "medical").getJsonObject(0).getJsonObject("resource"))
                 .isEqualTo(observation("1", patient));
         JsonObject correction = correct("clinic", card, another, current.getString("version"));
-        assertThat(proposal("clinic", correction.getString("change")).getString("state"))
-                .isEqualTo("committed");
+        committed("clinic", correction);
     }
 
     @Test
     void theSameKeyGetsTheSameAnswerAndAnotherRequestUnderItDoesNot() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String key = UUID.randomUUID().toString();
         JsonObject first = await(withKey(key, change(patient(patient)))).bodyAsJsonObject();
 
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(
-                                await(withKey(key, change(patient(patient)))).bodyAsJsonObject())
-                        .isEqualTo(first));
-        assertThat(await(withKey(key, change(patient("another")))).statusCode()).isEqualTo(422);
+        eventually(() -> assertThat(
+                        await(withKey(key, change(patient(patient)))).bodyAsJsonObject())
+                .isEqualTo(first));
+        expect(422, await(withKey(key, change(patient("another")))));
     }
 
     @Test
     void callersOfOtherOrganizationsAreNotAnswered() throws Exception {
         String card = open(UUID.randomUUID().toString());
 
-        assertThat(await(laptop.get("hospital-a", "insurer", "/v1/cards/" + card))
-                        .statusCode())
-                .isEqualTo(403);
-        assertThat(await(laptop.get("hospital-a", "hospital-a", "/v1/cards/" + CardId.random()))
-                        .statusCode())
-                .isEqualTo(404);
+        expect(403, await(laptop.get("hospital-a", "insurer", "/v1/cards/" + card)));
+        expect(404, get("hospital-a", "/v1/cards/" + CardId.random()));
     }
 
     @Test
@@ -144,10 +126,9 @@ class MemberIT extends Ward {
         String opening = change(patient(UUID.randomUUID().toString())).encode();
 
         for (String type : List.of("text/plain", "application/xml", "application/x-www-form-urlencoded")) {
-            HttpResponse<Buffer> answer = await(
-                    laptop.request(laptop.client().post(laptop.port("clinic"), "127.0.0.1", "/v1/cards"), "clinic")
-                            .putHeader("content-type", type)
-                            .sendBuffer(Buffer.buffer(opening)));
+            HttpResponse<Buffer> answer = await(request("clinic", HttpMethod.POST, "/v1/cards")
+                    .putHeader("content-type", type)
+                    .sendBuffer(Buffer.buffer(opening)));
 
             assertThat(answer.statusCode()).as(type).isEqualTo(415);
             assertThat(answer.bodyAsString()).contains("unsupported-media-type");
@@ -156,7 +137,6 @@ class MemberIT extends Ward {
 
     @Test
     void aForgedProposalGoesToTheDeadLettersAndTheHonestOneIsAnswered() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         JsonObject sent = submit("hospital-a", changes(card), observation("honest", patient));
         ProposalSubmitted honest = logged(Topic.PROPOSALS).stream()
@@ -174,11 +154,8 @@ class MemberIT extends Ward {
                 card,
                 List.of(new ProposalSubmitted(forged, honest.ciphertext(), honest.wraps()))));
 
-        assertThat(proposal("hospital-a", sent.getString("change")).getString("state"))
-                .isEqualTo("committed");
-        JsonObject after = submit("hospital-a", changes(card), observation("after", patient));
-        assertThat(proposal("hospital-a", after.getString("change")).getString("state"))
-                .isEqualTo("committed");
+        committed("hospital-a", sent);
+        commit("hospital-a", card, observation("after", patient));
     }
 
     /** With the usual settings, of which a store's patience was as long as a caller's. */
@@ -194,29 +171,21 @@ class MemberIT extends Ward {
             });
             waitFor(taken);
             try {
-                HttpResponse<Buffer> answer = await(laptop.get("hospital-a", "hospital-a", "/v1/cards/" + card));
-
-                assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(503);
+                HttpResponse<Buffer> answer = expect(503, get("hospital-a", "/v1/cards/" + card));
                 assertThat(answer.getHeader("retry-after")).isEqualTo("1");
-                HttpResponse<Buffer> urgent = await(getFor("ETREAT", "hospital-a", "/v1/cards/" + card));
-                assertThat(urgent.statusCode()).as(urgent.bodyAsString()).isEqualTo(200);
+                expect(200, await(getFor("ETREAT", "hospital-a", "/v1/cards/" + card)));
             } finally {
                 free.countDown();
             }
             assertThat(busy.get()).isTrue();
         }
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(reads("hospital-a", card).encode()).containsOnlyOnce("\"reason\":\"ETREAT\""));
+        eventually(() -> assertThat(reads("hospital-a", card).encode()).containsOnlyOnce("\"reason\":\"ETREAT\""));
     }
 
     @Test
     void whateverTellsOfAPatientIsRecordedWithItsPurpose() throws Exception {
         String card = open(UUID.randomUUID().toString());
-        String change = history("hospital-a", card)
-                .getJsonArray("changes")
-                .getJsonObject(0)
-                .getString("change");
+        String change = textAt(history("hospital-a", card), "/changes/0/change");
         List<String> paths = List.of(
                 "/v1/cards?limit=999",
                 "/v1/cards/" + card,
@@ -229,14 +198,12 @@ class MemberIT extends Ward {
                 "/v1/cards/" + card + "/changes/" + change + "/citation",
                 "/v1/proposals/" + change);
         for (String path : paths) {
-            HttpResponse<Buffer> answer = await(getFor("HPAYMT", "hospital-a", path));
-            assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(200);
+            expect(200, await(getFor("HPAYMT", "hospital-a", path)));
         }
 
         JsonArray reads = reads("hospital-a", card);
 
-        assertThat(reads.stream()
-                        .map(JsonObject.class::cast)
+        assertThat(objects(reads).stream()
                         .filter(read -> "HPAYMT".equals(read.getString("reason")))
                         .map(read -> read.getString("what"))
                         .collect(Collectors.joining(", ")))
@@ -256,7 +223,7 @@ class MemberIT extends Ward {
         reads("hospital-a", card);
         JsonArray paged = new JsonArray();
         for (String next = path; next != null; ) {
-            HttpResponse<Buffer> page = await(laptop.get("hospital-a", "hospital-a", next));
+            HttpResponse<Buffer> page = get("hospital-a", next);
             paged.addAll(page.bodyAsJsonObject().getJsonArray("reads"));
             String link = page.getHeader("link");
             next = link == null || paged.size() > 3 ? null : link.substring(1, link.indexOf('>'));
@@ -264,28 +231,17 @@ class MemberIT extends Ward {
 
         assertThat(paged)
                 .isEqualTo(new JsonArray(reads("hospital-a", card).getList().subList(0, 4)));
-        assertThat(await(getFor("x".repeat(201), "hospital-a", "/v1/cards/" + card))
-                        .statusCode())
-                .isEqualTo(400);
+        expect(400, await(getFor("x".repeat(201), "hospital-a", "/v1/cards/" + card)));
     }
 
     private static Future<HttpResponse<Buffer>> getFor(String purpose, String organization, String path) {
-        return laptop.request(laptop.client().get(laptop.port(organization), "127.0.0.1", path), organization)
+        return request(organization, HttpMethod.GET, path)
                 .putHeader("x-purpose-of-use", purpose)
                 .send();
     }
 
-    private static boolean waitFor(CountDownLatch latch) {
-        try {
-            latch.await();
-            return true;
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
     private static Future<HttpResponse<Buffer>> withKey(String key, JsonObject body) {
-        return laptop.request(laptop.client().post(laptop.port("clinic"), "127.0.0.1", "/v1/cards"), "clinic")
+        return request("clinic", HttpMethod.POST, "/v1/cards")
                 .putHeader("idempotency-key", key)
                 .sendJsonObject(body);
     }

@@ -1,6 +1,7 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -62,49 +63,35 @@ class MemberPostgresIT extends MemberIT {
 
     @Test
     void membersWaitForTheirDatabaseAndGoOnWhenItIsBack() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         JsonObject before = submit("hospital-a", changes(card), observation("before", patient));
         assertThat(laptop.readiness("clinic")).isEqualTo(200);
 
         views.server().stop();
         try {
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(laptop.readiness("clinic")).isEqualTo(503));
-            assertThat(await(laptop.post("clinic", "/v1/cards", change(patient("another"))))
-                            .statusCode())
-                    .isEqualTo(503);
+            eventually(() -> assertThat(laptop.readiness("clinic")).isEqualTo(503));
+            expect(503, post("clinic", "/v1/cards", change(patient("another"))));
         } finally {
             views.server().startAgain();
         }
 
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(laptop.readiness("clinic")).isEqualTo(200));
-        assertThat(proposal("hospital-a", before.getString("change")).getString("state"))
-                .isEqualTo("committed");
-        JsonObject after = submit("hospital-a", changes(card), observation("after", patient));
-        assertThat(proposal("hospital-a", after.getString("change")).getString("state"))
-                .isEqualTo("committed");
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(section("clinic", card, "medical")).hasSize(2));
+        eventually(() -> assertThat(laptop.readiness("clinic")).isEqualTo(200));
+        committed("hospital-a", before);
+        commit("hospital-a", card, observation("after", patient));
+        eventually(() -> assertThat(section("clinic", card, "medical")).hasSize(2));
     }
 
     /** The SQL of docs/postgres.md. */
     @Test
     void aViewOfWhichAnOlderStateIsRestoredCatchesUp() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         String schema = schema("clinic");
-        await().atMost(PATIENCE)
-                .until(() -> history("clinic", card).getJsonArray("changes").size() == 1);
+        until(() -> history("clinic", card).getJsonArray("changes").size() == 1);
         laptop.stop("clinic");
         execute(COPY.formatted(schema));
         laptop.start("clinic");
         submit("hospital-a", changes(card), observation("meanwhile", patient));
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(section("clinic", card, "medical")).hasSize(1));
+        eventually(() -> assertThat(section("clinic", card, "medical")).hasSize(1));
 
         laptop.stop("clinic");
         execute("DROP SCHEMA %s CASCADE;".formatted(schema));
@@ -112,15 +99,12 @@ class MemberPostgresIT extends MemberIT {
         execute("UPDATE %s.meta SET value = gen_random_uuid() WHERE name = 'generation';".formatted(schema));
         laptop.start("clinic");
 
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(section("clinic", card, "medical")).hasSize(1));
+        eventually(() -> assertThat(section("clinic", card, "medical")).hasSize(1));
         assertThat(history("clinic", card).getJsonArray("changes")).hasSize(2);
     }
 
     @Test
     void twoReplicasOfAServiceShareOneView() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         MemberVerticle first = laptop.member("clinic");
         laptop.start("clinic");
@@ -135,15 +119,13 @@ class MemberPostgresIT extends MemberIT {
             sent.add(
                     submit(author, changes(card), observation("o" + i, patient)).getString("change"));
         }
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(section("clinic", card, "medical")).hasSize(10));
+        eventually(() -> assertThat(section("clinic", card, "medical")).hasSize(10));
 
         laptop.stop(first);
         sent.add(submit("clinic", changes(card), observation("last", patient)).getString("change"));
 
         for (String change : sent) {
-            assertThat(proposal("clinic", change).getString("state")).isEqualTo("committed");
+            committed("clinic", change);
         }
         assertThat(execute("SELECT count(*) FROM %s.faults;".formatted(schema("clinic"))))
                 .isEqualTo("0");
@@ -158,10 +140,7 @@ class MemberPostgresIT extends MemberIT {
                 "hospital-a",
                 Village.change(new CardId(card), Village.entry("Observation", "left", "\"status\":\"final\"")));
 
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(
-                                proposal("hospital-a", left.change().hex()).getString("state"))
-                        .isEqualTo("committed"));
+        eventually(() -> committed("hospital-a", left.change().hex()));
     }
 
     private String schema(String organization) {

@@ -1,12 +1,11 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.OrganizationId;
 import health.countersign.member.store.proposal.Outbox;
 import health.countersign.platform.log.Topic;
 import io.vertx.core.buffer.Buffer;
@@ -22,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -30,22 +28,15 @@ import org.junit.jupiter.api.Test;
 class MemberRestartIT extends Ward {
     @Test
     void aMemberThatWasStoppedGoesOnWhereItWas() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         submit("hospital-a", changes(card), observation("before", patient));
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(section("clinic", card, "medical")).hasSize(1));
+        eventually(() -> assertThat(section("clinic", card, "medical")).hasSize(1));
         laptop.stop("clinic");
-        JsonObject meanwhile = submit("hospital-a", changes(card), observation("meanwhile", patient));
-        assertThat(proposal("hospital-a", meanwhile.getString("change")).getString("state"))
-                .isEqualTo("committed");
+        commit("hospital-a", card, observation("meanwhile", patient));
 
         laptop.start("clinic");
 
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(section("clinic", card, "medical")).hasSize(2));
+        eventually(() -> assertThat(section("clinic", card, "medical")).hasSize(2));
     }
 
     /** One is about to send its body, the other would wait for 25 s; who is told to go on is under way. */
@@ -55,8 +46,8 @@ class MemberRestartIT extends Ward {
                 Socket waiting = begin("GET /v1/proposals/" + "0".repeat(64), 0)) {
             int port = laptop.port("clinic");
 
-            CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> stop("clinic"));
-            await().atMost(PATIENCE).until(() -> isClosed(port));
+            CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> laptop.stop("clinic"));
+            until(() -> isClosed(port));
             sending.getOutputStream().write("{}".getBytes(StandardCharsets.US_ASCII));
 
             assertThat(rest(sending)).startsWith("HTTP/1.1 400 ");
@@ -90,19 +81,10 @@ class MemberRestartIT extends Ward {
         }
     }
 
-    private static void stop(String organization) {
-        try {
-            laptop.stop(organization);
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
-    }
-
     @Test
     void whatWasSignedBeforeAKillIsSentAfterTheRestartByteForByte() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
-        await().atMost(PATIENCE).until(() -> section("clinic", card, "identity").size() == 1);
+        until(() -> section("clinic", card, "identity").size() == 1);
         laptop.stop("clinic");
         Outbox.OutboxRecord unsent = laptop.signWithoutSending(
                 "clinic",
@@ -110,7 +92,7 @@ class MemberRestartIT extends Ward {
 
         laptop.start("clinic");
 
-        assertThat(proposal("clinic", unsent.change().hex()).getString("state")).isEqualTo("committed");
+        committed("clinic", unsent.change().hex());
         assertThat(logged(Topic.PROPOSALS))
                 .filteredOn(event -> event instanceof ProposalSubmitted submitted
                         && submitted.proposal().id().equals(unsent.change()))
@@ -119,7 +101,6 @@ class MemberRestartIT extends Ward {
 
     @Test
     void aViewThatIsRebuiltFromNothingEqualsTheOneItReplaces() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         for (int i = 0; i < 5; i++) {
             submit(
@@ -127,9 +108,8 @@ class MemberRestartIT extends Ward {
                     changes(card),
                     observation("o" + i % 2, patient).put("status", "v" + i));
         }
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(history("hospital-b", card).getJsonArray("changes"))
-                        .hasSize(6));
+        eventually(() ->
+                assertThat(history("hospital-b", card).getJsonArray("changes")).hasSize(6));
         JsonArray before = section("hospital-b", card, "medical");
         JsonArray changes = history("hospital-b", card).getJsonArray("changes");
         List<Object> reads = reads("hospital-b", card).stream().toList();
@@ -138,7 +118,7 @@ class MemberRestartIT extends Ward {
         deleteView("hospital-b");
         laptop.start("hospital-b");
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        eventually(() -> {
             assertThat(section("hospital-b", card, "medical")).isEqualTo(before);
             assertThat(history("hospital-b", card).getJsonArray("changes")).isEqualTo(changes);
             assertThat(reads("hospital-b", card)).containsAll(reads);
@@ -147,23 +127,20 @@ class MemberRestartIT extends Ward {
 
     @Test
     void whileAViewIsRebuiltNobodyIsToldThatThereIsNothing() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         submit("hospital-a", changes(card), observation("medicine", patient));
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(section("clinic", card, "medical")).hasSize(1));
+        eventually(() -> assertThat(section("clinic", card, "medical")).hasSize(1));
         laptop.stop("clinic");
         deleteView("clinic");
 
-        CompletableFuture<Void> started = CompletableFuture.runAsync(() -> start("clinic"));
+        CompletableFuture<Void> started = CompletableFuture.runAsync(() -> laptop.start("clinic"));
         List<HttpResponse<Buffer>> answers = new ArrayList<>();
         while (!started.isDone()) {
             laptop.whenListening("clinic", "/fhir/Observation?patient=" + patient)
                     .ifPresent(answers::add);
         }
         started.get();
-        answers.add(Laptop.await(laptop.get("clinic", "clinic", "/fhir/Observation?patient=" + patient)));
+        answers.add(get("clinic", "/fhir/Observation?patient=" + patient));
 
         assertThat(answers).allSatisfy(answer -> {
             JsonObject body = answer.bodyAsJsonObject();
@@ -174,29 +151,11 @@ class MemberRestartIT extends Ward {
                 assertThat(body.getInteger("total")).as(body.encode()).isEqualTo(1);
             }
         });
-        assertThat(answers.get(answers.size() - 1).statusCode()).isEqualTo(200);
-    }
-
-    private static void start(String organization) {
-        try {
-            laptop.start(organization);
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
-    }
-
-    private static void deleteView(String organization) throws IOException {
-        try (var files = Files.list(
-                Laptop.file(directory, new OrganizationId(organization)).getParent())) {
-            for (Path file : files.toList()) {
-                Files.delete(file);
-            }
-        }
+        expect(200, answers.get(answers.size() - 1));
     }
 
     @Test
     void noByteOfTheLogOrTheLedgerHoldsANameOrACodeInClear() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         JsonObject sent = submit("hospital-a", changes(card), observation("canary-id", patient));
         proposal("hospital-a", sent.getString("change"));

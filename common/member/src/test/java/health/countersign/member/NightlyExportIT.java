@@ -1,6 +1,7 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.processes.Command;
@@ -8,6 +9,7 @@ import health.countersign.processes.LongCampaign;
 import health.countersign.processes.Programs;
 import health.countersign.processes.RealPart;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
@@ -152,10 +154,9 @@ class NightlyExportIT extends Ward {
     /** Sends a Bundle, as feeds do, until the server has taken it and everything in it is decided. */
     private static List<String> send(JsonObject bundle) throws Exception {
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
-            HttpResponse<Buffer> answer =
-                    await(laptop.request(laptop.client().post(laptop.port(HOSPITAL), "127.0.0.1", "/fhir"), HOSPITAL)
-                            .putHeader("prefer", "wait=20, return=minimal")
-                            .sendJsonObject(bundle));
+            HttpResponse<Buffer> answer = await(request(HOSPITAL, HttpMethod.POST, "/fhir")
+                    .putHeader("prefer", "wait=20, return=minimal")
+                    .sendJsonObject(bundle));
             assertThat(answer.statusCode()).as(answer.bodyAsString()).isIn(200, 503, 504);
             if (answer.statusCode() == 200) {
                 List<String> responses = entries(answer.bodyAsJsonObject())
@@ -185,15 +186,14 @@ class NightlyExportIT extends Ward {
         Map<String, JsonObject> stored = new TreeMap<>();
         String next = "/fhir/" + patient + "/$everything?_count=500";
         while (next != null) {
-            JsonObject page = await(laptop.get(READER, READER, next)).bodyAsJsonObject();
+            JsonObject page = read(READER, next);
             entries(page)
                     .map(NightlyExportIT::resource)
                     .forEach(found -> assertThat(stored.put(
                                     found.getString("resourceType") + "/" + found.getString("id"), plain(found)))
                             .as("nothing stands twice")
                             .isNull());
-            next = page.getJsonArray("link").stream()
-                    .map(JsonObject.class::cast)
+            next = objects(page, "/link").stream()
                     .filter(link -> link.getString("relation").equals("next"))
                     .map(link -> link.getString("url").replaceFirst("^https?://[^/]*", ""))
                     .findFirst()
@@ -228,9 +228,7 @@ class NightlyExportIT extends Ward {
 
     private static int versionsOnAllCards() throws Exception {
         int versions = 0;
-        JsonArray cards = await(laptop.get(HOSPITAL, HOSPITAL, "/v1/cards"))
-                .bodyAsJsonObject()
-                .getJsonArray("cards");
+        JsonArray cards = read(HOSPITAL, "/v1/cards").getJsonArray("cards");
         for (Object card : cards) {
             for (Object change : history(HOSPITAL, (String) card).getJsonArray("changes")) {
                 versions += ((JsonObject) change).getJsonArray("entries").size();

@@ -7,13 +7,13 @@ import health.countersign.platform.settings.Secret;
 import health.countersign.platform.settings.Settings;
 import health.countersign.postgres.PostgresServer;
 import health.countersign.processes.RealPart;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.io.file.PathUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * A PostgreSQL server for tests: one database, a role for services, one for their tables, a schema for each read model.
@@ -37,16 +37,12 @@ public final class PostgresViews implements AutoCloseable {
 
     /** Starts a server of its own; a test without one on its machine ends here. */
     public static PostgresViews start() {
-        try {
-            Path directory = Files.createTempDirectory("countersign-views-");
-            PostgresServer server = RealPart.require(() -> PostgresServer.start(directory));
-            server.createRole(SERVICE, PASSWORD.reveal());
-            server.createRole(MAKER, PASSWORD.reveal());
-            server.createDatabase(DATABASE, MAKER, List.of(SERVICE));
-            return new PostgresViews(server, directory);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Path directory = Uncheck.get(() -> Files.createTempDirectory("countersign-views-"));
+        PostgresServer server = RealPart.require(() -> PostgresServer.start(directory));
+        server.createRole(SERVICE, PASSWORD.reveal());
+        server.createRole(MAKER, PASSWORD.reveal());
+        server.createDatabase(DATABASE, MAKER, List.of(SERVICE));
+        return new PostgresViews(server, directory);
     }
 
     public PostgresServer server() {
@@ -85,13 +81,6 @@ public final class PostgresViews implements AutoCloseable {
     @Override
     public void close() {
         server.delete();
-        try (var files = Files.list(directory)) {
-            for (Path file : files.toList()) {
-                Files.delete(file);
-            }
-            Files.delete(directory);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Uncheck.run(() -> PathUtils.deleteDirectory(directory));
     }
 }

@@ -1,5 +1,8 @@
 package health.countersign.member;
 
+import static health.countersign.platform.http.JsonText.objects;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.processes.FreePorts;
 import health.countersign.processes.OwnProcess;
 import health.countersign.processes.ProcessSpec;
@@ -14,7 +17,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,18 +59,15 @@ final class PrometheusServer implements AutoCloseable {
 
     /** The names of the alerts that fire now. */
     Set<String> firing() {
-        return new JsonObject(ask("/api/v1/alerts"))
-                .getJsonObject("data").getJsonArray("alerts").stream()
-                        .map(JsonObject.class::cast)
-                        .filter(alert -> alert.getString("state").equals("firing"))
-                        .map(alert -> alert.getJsonObject("labels").getString("alertname"))
-                        .collect(Collectors.toSet());
+        return objects(new JsonObject(ask("/api/v1/alerts")), "/data/alerts").stream()
+                .filter(alert -> alert.getString("state").equals("firing"))
+                .map(alert -> alert.getJsonObject("labels").getString("alertname"))
+                .collect(Collectors.toSet());
     }
 
     /** The last value of a series, or nothing. */
     String value(String series) {
-        JsonObject found =
-                new JsonObject(ask("/api/v1/query?query=" + URLEncoder.encode(series, StandardCharsets.UTF_8)));
+        JsonObject found = new JsonObject(ask("/api/v1/query?query=" + URLEncoder.encode(series, UTF_8)));
         JsonArray results = found.getJsonObject("data").getJsonArray("result");
         return results.isEmpty()
                 ? ""

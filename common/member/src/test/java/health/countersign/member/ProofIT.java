@@ -1,8 +1,12 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.Batch;
 import health.countersign.domain.Bytes;
@@ -15,10 +19,10 @@ import health.countersign.ledger.Transaction;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.processes.BrowserModules;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -33,9 +37,8 @@ class ProofIT extends Ward {
 
     @Test
     void everybodyGetsTheConsortiumFile() throws Exception {
-        HttpResponse<Buffer> answer = await(laptop.client()
-                .get(laptop.port("clinic"), "127.0.0.1", "/v1/consortium")
-                .send());
+        HttpResponse<Buffer> answer = await(
+                laptop.anonymous("clinic", HttpMethod.GET, "/v1/consortium").send());
 
         assertThat(answer.bodyAsString())
                 .isEqualTo(CanonicalJson.text(laptop.founded.consortium().tree()));
@@ -43,37 +46,34 @@ class ProofIT extends Ward {
 
     @Test
     void aCardComesWithAllThatWasSigned() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         String change =
                 submit("hospital-a", changes(card), observation("o", patient)).getString("change");
         proposal("hospital-a", change);
-        await().atMost(PATIENCE)
-                .until(() -> section("insurer", card, "identity").size() == 1
-                        && history("insurer", card).getJsonArray("changes").size() == 2);
+        until(() -> section("insurer", card, "identity").size() == 1
+                && history("insurer", card).getJsonArray("changes").size() == 2);
 
-        JsonObject proof = ask("hospital-a", "/v1/cards/" + card + "/proof");
-        JsonObject closed = ask("insurer", "/v1/cards/" + card + "/proof");
-        JsonObject one = ask("hospital-a", "/v1/cards/" + card + "/changes/" + change + "/proof");
+        JsonObject proof = read("hospital-a", "/v1/cards/" + card + "/proof");
+        JsonObject closed = read("insurer", "/v1/cards/" + card + "/proof");
+        JsonObject one = read("hospital-a", "/v1/cards/" + card + "/changes/" + change + "/proof");
 
-        assertThat(objects(proof, "changes"))
+        assertThat(objects(proof, "/changes"))
                 .hasSize(2)
                 .allSatisfy(each -> assertThat(commitment(each))
                         .isEqualTo(signed(proof, each).header().commitment()));
-        assertThat(value(objects(proof, "changes").get(1), 0))
+        assertThat(value(objects(proof, "/changes").get(1), 0))
                 .isEqualTo(observation("o", patient).encode());
-        assertThat(objects(closed, "changes").get(0).getJsonArray("leaves")).hasSize(7);
-        assertThat(objects(closed, "changes").get(1).getJsonArray("leaves")).isEmpty();
-        assertThat(objects(one, "changes"))
-                .containsExactly(objects(proof, "changes").get(1));
-        assertThat(ask("hospital-a", "/v1/cards/%s/proof?after=%s".formatted(card, change))
+        assertThat(objects(closed, "/changes").get(0).getJsonArray("leaves")).hasSize(7);
+        assertThat(objects(closed, "/changes").get(1).getJsonArray("leaves")).isEmpty();
+        assertThat(objects(one, "/changes"))
+                .containsExactly(objects(proof, "/changes").get(1));
+        assertThat(read("hospital-a", "/v1/cards/%s/proof?after=%s".formatted(card, change))
                         .getJsonArray("changes"))
                 .isEmpty();
     }
 
     @Test
     void whoReadsTheSectionSeesWhatWasRefused() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         JsonObject stray = observation("stray", "somebody-else");
         String change = submit("hospital-a", changes(card), stray).getString("change");
@@ -81,24 +81,21 @@ class ProofIT extends Ward {
         JsonObject report = proposal("hospital-a", change);
 
         assertThat(report.getString("state")).as(report.encodePrettily()).isEqualTo("rejected");
-        assertThat(objects(report, "entries"))
+        assertThat(objects(report, "/entries"))
                 .extracting(each -> each.getJsonObject("resource"))
                 .containsExactly(stray);
-        assertThat(objects(ask("hospital-a", "/v1/cards/" + card + "/proposals"), "proposals"))
+        assertThat(objects(read("hospital-a", "/v1/cards/" + card + "/proposals"), "/proposals"))
                 .containsExactly(report);
-        await().atMost(PATIENCE).untilAsserted(() -> {
-            JsonObject elsewhere = ask("hospital-b", "/v1/cards/" + card + "/proposals");
-            assertThat(objects(elsewhere, "proposals")).hasSize(1).allSatisfy(each -> {
+        eventually(() -> {
+            JsonObject elsewhere = read("hospital-b", "/v1/cards/" + card + "/proposals");
+            assertThat(objects(elsewhere, "/proposals")).hasSize(1).allSatisfy(each -> {
                 assertThat(each.getJsonArray("entries")).isEqualTo(report.getJsonArray("entries"));
                 assertThat(each.getLong("at")).isEqualTo(report.getLong("at"));
             });
         });
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(
-                                objects(ask("insurer", "/v1/cards/" + card + "/proposals"), "proposals"))
-                        .hasSize(1)
-                        .allSatisfy(
-                                each -> assertThat(each.getJsonArray("entries")).isEmpty()));
+        eventually(() -> assertThat(objects(read("insurer", "/v1/cards/" + card + "/proposals"), "/proposals"))
+                .hasSize(1)
+                .allSatisfy(each -> assertThat(each.getJsonArray("entries")).isEmpty()));
     }
 
     @Test
@@ -109,17 +106,15 @@ class ProofIT extends Ward {
         long at = section("hospital-a", card, "identity").getJsonObject(0).getLong("at");
 
         assertThat(at).isBetween(before, WallClock.system().millis());
-        assertThat(objects(history("hospital-a", card), "changes").get(0).getLong("at"))
+        assertThat(objects(history("hospital-a", card), "/changes").get(0).getLong("at"))
                 .isEqualTo(at);
     }
 
     @Test
     void aBrowserFindsOutWhatAServiceLiesAbout() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         for (JsonObject entry : List.of(observation("o", patient), medicine(patient))) {
-            String change = submit("hospital-a", changes(card), entry).getString("change");
-            assertThat(proposal("hospital-a", change).getString("state")).isEqualTo("committed");
+            commit("hospital-a", card, entry);
         }
         String address = "http://127.0.0.1:" + laptop.port("hospital-a");
 
@@ -130,31 +125,18 @@ class ProofIT extends Ward {
     }
 
     private static JsonObject medicine(String patient) {
-        return new JsonObject()
-                .put("resourceType", "MedicationRequest")
-                .put("id", "m")
-                .put("status", "active")
-                .put("intent", "order")
-                .put("medicationCodeableConcept", new JsonObject().put("text", "Loratadine 5 mg"))
-                .put("subject", new JsonObject().put("reference", "Patient/" + patient))
-                .put("authoredOn", "2026-01-02");
-    }
-
-    private static JsonObject ask(String organization, String path) throws Exception {
-        HttpResponse<Buffer> answer = await(laptop.get(organization, organization, path));
-        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(200);
-        return answer.bodyAsJsonObject();
-    }
-
-    private static List<JsonObject> objects(JsonObject body, String list) {
-        return body.getJsonArray(list).stream().map(JsonObject.class::cast).toList();
+        return json("""
+                {resourceType: 'MedicationRequest', id: 'm', status: 'active', intent: 'order',
+                 medicationCodeableConcept: {text: 'Loratadine 5 mg'}, subject: {reference: ?},
+                 authoredOn: '2026-01-02'}
+                """, "Patient/" + patient);
     }
 
     /** The change as it stands in its transaction. */
     private static EndorsedChange signed(JsonObject proof, JsonObject change) {
-        return objects(proof, "transactions").stream()
+        return objects(proof, "/transactions").stream()
                 .filter(each -> each.getString("id").equals(change.getString("transaction")))
-                .map(each -> Transaction.of(each.encode().getBytes(StandardCharsets.UTF_8)))
+                .map(each -> Transaction.of(each.encode().getBytes(UTF_8)))
                 .flatMap(transaction -> Batch.of(transaction.metadata()).changes().stream())
                 .filter(each -> each.id().hex().equals(change.getString("change")))
                 .findFirst()
@@ -168,7 +150,7 @@ class ProofIT extends Ward {
     }
 
     private static String value(JsonObject change, int leaf) {
-        return new String(bytes(change.getJsonArray("leaves").getJsonArray(leaf), 1), StandardCharsets.UTF_8);
+        return new String(bytes(change.getJsonArray("leaves").getJsonArray(leaf), 1), UTF_8);
     }
 
     private static byte[] bytes(JsonArray leaf, int part) {

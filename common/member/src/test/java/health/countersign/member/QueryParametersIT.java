@@ -1,17 +1,17 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.member.http.MemberApi;
 import health.countersign.platform.http.ApiContract;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Every query parameter that the OpenAPI document has, with values that its schema takes and with others. */
@@ -35,7 +35,6 @@ class QueryParametersIT extends Ward {
 
     @Test
     void aValueIsRefusedIfItsSchemaDoesNotTakeItAndOnlyThen() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         String change = section("hospital-a", card, "identity").getJsonObject(0).getString("version");
         ApiContract contract = new ApiContract(MemberApi.document());
@@ -65,7 +64,7 @@ class QueryParametersIT extends Ward {
     }
 
     private static int status(String path, Map<String, String> usual, String name, String value) throws Exception {
-        HttpRequest<Buffer> request = laptop.client().get(laptop.port("hospital-a"), "127.0.0.1", path);
+        HttpRequest<Buffer> request = laptop.anonymous("hospital-a", HttpMethod.GET, path);
         usual.forEach(request::setQueryParam);
         return await(request.setQueryParam(name, value)
                         .bearerTokenAuthentication(laptop.token("hospital-a"))

@@ -1,9 +1,11 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import java.util.List;
@@ -20,31 +22,26 @@ class ReadsElsewhereIT extends Ward {
     /** So that it knows where the others are. */
     @BeforeAll
     void startHerHospitalLast() throws Exception {
-        laptop.stop("hospital-b");
-        laptop.start("hospital-b");
+        restart("hospital-b");
     }
 
     @BeforeEach
     void register() throws Exception {
-        String patient = UUID.randomUUID().toString();
+
         card = open(patient);
         token = laptop.patientToken("hospital-b", patient);
         JsonObject opened = history("hospital-a", card).getJsonArray("changes").getJsonObject(0);
-        assertThat(proposal("hospital-b", opened.getString("change")).getString("state"))
-                .isEqualTo("committed");
+        committed("hospital-b", opened);
     }
 
     private HttpResponse<Buffer> ask(String of, String organization) throws Exception {
-        return await(laptop.client()
-                .get(laptop.port("hospital-b"), "127.0.0.1", "/v1/cards/%s/reads/%s".formatted(of, organization))
+        return await(laptop.anonymous("hospital-b", HttpMethod.GET, "/v1/cards/%s/reads/%s".formatted(of, organization))
                 .bearerTokenAuthentication(token)
                 .send());
     }
 
     private static List<String> reads(HttpResponse<Buffer> answer) {
-        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(200);
-        return answer.bodyAsJsonObject().getJsonArray("reads").stream()
-                .map(JsonObject.class::cast)
+        return objects(expect(200, answer).bodyAsJsonObject(), "/reads").stream()
                 .map(read -> "%s %s %s"
                         .formatted(
                                 read.getString("organization"), read.getJsonArray("roles"), read.getString("purpose")))
@@ -54,7 +51,7 @@ class ReadsElsewhereIT extends Ward {
     @Test
     void othersTellWhichOrganizationReadForWhatAndNoNames() throws Exception {
         String path = "/v1/cards/" + card;
-        await(laptop.request(laptop.client().get(laptop.port("clinic"), "127.0.0.1", path), "clinic")
+        await(request("clinic", HttpMethod.GET, path)
                 .putHeader("x-purpose-of-use", "ETREAT: Dr Miller found her")
                 .send());
 
@@ -73,9 +70,7 @@ class ReadsElsewhereIT extends Ward {
     void whoeverIsAwayDidNotAnswerWhichIsNotNobody() throws Exception {
         laptop.stop("clinic");
         try {
-            HttpResponse<Buffer> answer = ask(card, "clinic");
-
-            assertThat(answer.statusCode()).isEqualTo(502);
+            HttpResponse<Buffer> answer = expect(502, ask(card, "clinic"));
             assertThat(answer.bodyAsJsonObject().getString("code")).isEqualTo("no-answer");
             assertThat(answer.bodyAsString()).doesNotContain("127.0.0.1");
         } finally {
@@ -89,9 +84,9 @@ class ReadsElsewhereIT extends Ward {
         String stranger = open(UUID.randomUUID().toString());
         String path = "/v1/cards/%s/reads/".formatted(card);
 
-        assertThat(ask(stranger, "clinic").statusCode()).isEqualTo(404);
-        assertThat(ask(card, "nobody").statusCode()).isEqualTo(404);
-        assertThat(ask(card, "No-Id").statusCode()).isEqualTo(404);
+        expect(404, ask(stranger, "clinic"));
+        expect(404, ask(card, "nobody"));
+        expect(404, ask(card, "No-Id"));
         assertThat(status("hospital-b", path + "clinic")).isEqualTo(403);
         assertThat(status("stranger", path + "hospital-b")).isEqualTo(404);
         assertThat(status("insurer", path + "clinic"))

@@ -2,13 +2,9 @@ package health.countersign.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.domain.OrganizationId;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** A read model that is made anew when the log no longer has what was said of old proposals. */
@@ -17,11 +13,9 @@ class RebuiltViewIT extends Ward {
 
     @Test
     void whatExpiredBeforeTheOutcomesThatTheLogHasIsNotPendingAgain() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         JsonObject first = submit("hospital-a", changes(card), observation("o1", patient));
-        assertThat(proposal("hospital-a", first.getString("change")).getString("state"))
-                .isEqualTo("committed");
+        committed("hospital-a", first);
         String expired = expired(card, observation("o1", patient).put("status", "amended"));
         laptop.forgetOutcomes(Duration.ofMillis(1));
 
@@ -44,19 +38,8 @@ class RebuiltViewIT extends Ward {
             laptop.stop(organization);
         }
         JsonObject body = change(resource).put("deadlineSeconds", 1);
-        String id = Laptop.await(laptop.post("hospital-a", changes(card), body))
-                .bodyAsJsonObject()
-                .getString("change");
+        String id = post("hospital-a", changes(card), body).bodyAsJsonObject().getString("change");
         assertThat(proposal("hospital-a", id).getString("state")).isEqualTo("expired");
         return id;
-    }
-
-    private static void deleteView(String organization) throws Exception {
-        Path view = Laptop.file(directory, new OrganizationId(organization));
-        try (var files = Files.list(view.getParent())) {
-            for (Path file : files.toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

@@ -1,6 +1,8 @@
 package health.countersign.member;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -11,12 +13,12 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Media;
 import health.countersign.domain.Section;
 import health.countersign.platform.http.Chromium;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -24,10 +26,12 @@ import org.junit.jupiter.api.Test;
 class RecordPageIT extends Ward {
     private static final String CONTROLS = ":is(a, button, summary, input):visible";
 
+    @AutoClose
     private static Chromium chromium;
 
-    private String patient;
     private String family;
+
+    @AutoClose
     private Page page;
 
     @BeforeAll
@@ -36,26 +40,13 @@ class RecordPageIT extends Ward {
         PlaywrightAssertions.setDefaultAssertionTimeout((double) PATIENCE.toMillis());
     }
 
-    @AfterAll
-    static void closeBrowser() {
-        if (chromium != null) {
-            chromium.close();
-        }
-    }
-
-    @AfterEach
-    void closePage() {
-        page.close();
-    }
-
     @Test
     void aDoctorFindsHerPatientAndWhatHeTakesToday() throws Exception {
         String card = register();
         String first = write("hospital-a", card, medicine(5));
-        assertThat(proposal("clinic", first).getString("state")).isEqualTo("committed");
+        committed("clinic", first);
         JsonObject corrected = correct("clinic", card, medicine(10), first);
-        assertThat(proposal("hospital-a", corrected.getString("change")).getString("state"))
-                .isEqualTo("committed");
+        committed("hospital-a", corrected);
 
         look("hospital-a", Chromium.WIDE);
         find(family + " 3.2.1980");
@@ -125,8 +116,7 @@ class RecordPageIT extends Ward {
     @Test
     void aPatientSeesWhichOrganizationsReadHerRecordAndWhichDidNotAnswer() throws Exception {
         register();
-        laptop.stop("hospital-b");
-        laptop.start("hospital-b"); // so that it knows where the others are
+        restart("hospital-b");
         laptop.stop("insurer");
         try {
             look("hospital-b", Chromium.NARROW, laptop.patientToken("hospital-b", patient));
@@ -141,8 +131,7 @@ class RecordPageIT extends Ward {
     }
 
     private static int status(String token, String path) throws Exception {
-        return Laptop.await(laptop.client()
-                        .get(laptop.port("hospital-b"), "127.0.0.1", path)
+        return await(laptop.anonymous("hospital-b", HttpMethod.GET, path)
                         .bearerTokenAuthentication(token)
                         .send())
                 .statusCode();
@@ -187,8 +176,7 @@ class RecordPageIT extends Ward {
         register();
         patient = UUID.randomUUID().toString();
         JsonObject again = submit("hospital-a", "/v1/cards", person(family));
-        assertThat(proposal("hospital-a", again.getString("change")).getString("state"))
-                .isEqualTo("committed");
+        committed("hospital-a", again);
         look("hospital-a", Chromium.WIDE);
         page.getByRole(AriaRole.SEARCHBOX).fill(family);
         page.keyboard().press("Enter");
@@ -230,9 +218,7 @@ class RecordPageIT extends Ward {
     @Test
     void aServiceThatChangesADoseAndHidesAnAllergyIsFoundOut() throws Exception {
         String card = register();
-        assertThat(proposal("hospital-a", write("hospital-a", card, medicine(5)))
-                        .getString("state"))
-                .isEqualTo("committed");
+        committed("hospital-a", write("hospital-a", card, medicine(5)));
         look("hospital-a", Chromium.WIDE);
         page.route("**/v1/cards/" + card, RecordPageIT::lie);
         find(family);
@@ -316,14 +302,10 @@ class RecordPageIT extends Ward {
     @Test
     void aServiceThatLacksEntriesSaysSoAlsoWhereItHasNone() throws Exception {
         String card = register();
-        JsonObject behind = new JsonObject().put("code", "view-behind");
-        JsonObject details = new JsonObject().put("coding", new JsonArray().add(behind));
-        JsonObject outcome = new JsonObject()
-                .put("resourceType", "OperationOutcome")
-                .put("issue", new JsonArray().add(new JsonObject().put("details", details)));
-        JsonObject nobody = new JsonObject()
-                .put("resourceType", "Bundle")
-                .put("entry", new JsonArray().add(found("outcome", outcome)));
+        JsonObject behind = JsonObject.of("code", "view-behind");
+        JsonObject outcome = json("{resourceType: 'OperationOutcome', issue: [{details: {coding: [?]}}]}", behind);
+        JsonObject nobody =
+                json("{resourceType: 'Bundle', entry: [{search: {mode: 'outcome'}, resource: ?}]}", outcome);
         look("hospital-a", Chromium.WIDE);
 
         page.route("**/fhir/Patient?**", route -> answer(route, nobody));
@@ -338,30 +320,15 @@ class RecordPageIT extends Ward {
         assertThat(page.locator(".person")).not().containsText("entries are what their authors signed");
     }
 
-    private static JsonObject found(String mode, JsonObject resource) {
-        return new JsonObject()
-                .put("search", new JsonObject().put("mode", mode))
-                .put("resource", resource);
-    }
-
     /** A card as a read model has it that was made anew. */
     private static JsonObject empty(String card, JsonObject flag) {
         JsonObject sections = new JsonObject();
         for (Section section : Section.values()) {
-            sections.put(
-                    section.wire(),
-                    new JsonObject()
-                            .put("readable", true)
-                            .put("entries", new JsonArray())
-                            .put("unconfirmed", new JsonArray()));
+            sections.put(section.wire(), json("{readable: true, entries: [], unconfirmed: []}"));
         }
-        return new JsonObject()
-                .put("card", card)
-                .put("organization", "hospital-a")
-                .put("parties", new JsonArray().add("hospital-a"))
-                .put("joined", new JsonArray())
-                .put("flags", new JsonArray().add(flag))
-                .put("sections", sections);
+        return json("""
+                {card: ?, organization: 'hospital-a', parties: ['hospital-a'], joined: [], flags: [?], sections: ?}
+                """, card, flag, sections);
     }
 
     private static void answer(Route route, JsonObject body) {
@@ -399,15 +366,14 @@ class RecordPageIT extends Ward {
     }
 
     /** A person with a number and an allergy, known to everybody. */
-    private String register() throws Exception {
-        patient = UUID.randomUUID().toString();
+    private String register() {
         family = "Doe-" + patient.substring(0, 8);
         JsonArray numbers = new JsonArray().add(new JsonObject().put("value", number()));
         JsonObject opened = submit("hospital-a", "/v1/cards", person(family).put("identifier", numbers));
         String card = opened.getString("card");
         String change = write("hospital-a", card, allergy("penicillin", "Penicillin"));
         for (String organization : new String[] {"hospital-a", "hospital-b", "clinic", "insurer"}) {
-            assertThat(proposal(organization, change).getString("state")).isEqualTo("committed");
+            committed(organization, change);
         }
         return card;
     }
@@ -420,37 +386,25 @@ class RecordPageIT extends Ward {
         return "MRN-7" + patient.substring(0, 8);
     }
 
-    private static String write(String organization, String card, JsonObject resource) throws Exception {
+    private static String write(String organization, String card, JsonObject resource) {
         return submit(organization, changes(card), resource).getString("change");
     }
 
     private JsonObject allergy(String id, String name) {
-        return new JsonObject()
-                .put("resourceType", "AllergyIntolerance")
-                .put("id", id)
-                .put("code", text(name))
-                .put("patient", new JsonObject().put("reference", "Patient/" + patient));
+        return json(
+                "{resourceType: 'AllergyIntolerance', id: ?, code: ?, patient: {reference: ?}}",
+                id,
+                text(name),
+                "Patient/" + patient);
     }
 
     private JsonObject medicine(int milligrams) {
-        JsonObject twiceADay =
-                new JsonObject().put("frequency", 2).put("period", 1).put("periodUnit", "d");
-        JsonObject amount = new JsonObject().put("value", milligrams).put("unit", "mg");
-        return new JsonObject()
-                .put("resourceType", "MedicationRequest")
-                .put("id", "ramipril")
-                .put("status", "active")
-                .put("intent", "order")
-                .put("medicationCodeableConcept", text("Ramipril"))
-                .put("subject", new JsonObject().put("reference", "Patient/" + patient))
-                .put(
-                        "dosageInstruction",
-                        new JsonArray()
-                                .add(new JsonObject()
-                                        .put("timing", new JsonObject().put("repeat", twiceADay))
-                                        .put(
-                                                "doseAndRate",
-                                                new JsonArray().add(new JsonObject().put("doseQuantity", amount)))));
+        return json("""
+                {resourceType: 'MedicationRequest', id: 'ramipril', status: 'active', intent: 'order',
+                 medicationCodeableConcept: ?, subject: {reference: ?},
+                 dosageInstruction: [{timing: {repeat: {frequency: 2, period: 1, periodUnit: 'd'}},
+                 doseAndRate: [{doseQuantity: {value: ?, unit: 'mg'}}]}]}
+                """, text("Ramipril"), "Patient/" + patient, milligrams);
     }
 
     private static JsonObject text(String name) {

@@ -1,6 +1,7 @@
 package health.countersign.member;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static health.countersign.platform.http.JsonText.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
@@ -24,7 +25,7 @@ class RecordPictureIT extends Ward {
     void aRecordLooksLikeThis() throws Exception {
         JsonObject opened = submit("hospital-a", "/v1/cards", anna());
         String card = opened.getString("card");
-        commit("hospital-a", card, opened.getString("change"));
+        everywhere(opened.getString("change"));
         write("hospital-a", card, hospital());
         write("clinic", card, clinic());
 
@@ -42,23 +43,15 @@ class RecordPictureIT extends Ward {
 
     private static void write(String organization, String card, List<JsonObject> entries) throws Exception {
         JsonObject body = change(entries.toArray(JsonObject[]::new));
-        commit(
-                organization,
-                card,
-                Laptop.await(laptop.post(organization, changes(card), body))
-                        .bodyAsJsonObject()
-                        .getString("change"));
+        everywhere(post(organization, changes(card), body).bodyAsJsonObject().getString("change"));
     }
 
-    private static void commit(String organization, String card, String change) throws Exception {
-        assertThat(proposal(organization, change).getString("state")).as(card).isEqualTo("committed");
-        assertThat(proposal("clinic", change).getString("state")).isEqualTo("committed");
-        assertThat(proposal("hospital-a", change).getString("state")).isEqualTo("committed");
+    private static void everywhere(String change) {
+        List.of("hospital-a", "clinic").forEach(organization -> committed(organization, change));
     }
 
     private static JsonObject anna() {
-        JsonObject name =
-                new JsonObject().put("given", new JsonArray().add("Anna")).put("family", "Miller");
+        JsonObject name = json("{given: ['Anna'], family: 'Miller'}");
         return patient(PATIENT)
                 .put("name", new JsonArray().add(name))
                 .put("gender", "female")
@@ -76,9 +69,7 @@ class RecordPictureIT extends Ward {
                 visit("second", "2026-09-14")));
         double[] sugar = {6.8, 7.1, 7.4, 7.9};
         for (int i = 0; i < sugar.length; i++) {
-            JsonObject range = new JsonObject()
-                    .put("low", new JsonObject().put("value", 4))
-                    .put("high", new JsonObject().put("value", 6));
+            JsonObject range = json("{low: {value: 4}, high: {value: 6}}");
             entries.add(about("Observation", "hba1c-" + i, "HbA1c", "subject")
                     .put("status", "final")
                     .put("effectiveDateTime", "2026-0%d-14".formatted(3 + 2 * i))
@@ -97,29 +88,19 @@ class RecordPictureIT extends Ward {
     }
 
     private static JsonObject about(String type, String id, String name, String patient) {
-        return new JsonObject()
-                .put("resourceType", type)
-                .put("id", id)
-                .put("code", new JsonObject().put("text", name))
+        return json("{resourceType: ?, id: ?, code: {text: ?}}", type, id, name)
                 .put(patient, new JsonObject().put("reference", "Patient/" + PATIENT));
     }
 
     private static JsonObject active(String system) {
-        JsonObject code = new JsonObject()
-                .put("system", "http://terminology.hl7.org/CodeSystem/" + system)
-                .put("code", "active");
-        return new JsonObject().put("coding", new JsonArray().add(code));
+        return json("{coding: [{system: ?, code: 'active'}]}", "http://terminology.hl7.org/CodeSystem/" + system);
     }
 
     private static JsonObject visit(String id, String day) {
         JsonObject visit = about("Encounter", id, "", "subject");
         visit.remove("code");
         return visit.put("status", "finished")
-                .put(
-                        "class",
-                        new JsonObject()
-                                .put("system", "http://terminology.hl7.org/CodeSystem/v3-ActCode")
-                                .put("code", "AMB"))
+                .put("class", json("{system: 'http://terminology.hl7.org/CodeSystem/v3-ActCode', code: 'AMB'}"))
                 .put("type", new JsonArray().add(new JsonObject().put("text", "Diabetes check-up")))
                 .put("period", new JsonObject().put("start", day).put("end", day));
     }
@@ -127,12 +108,10 @@ class RecordPictureIT extends Ward {
     private static JsonObject medicine(String id, String name, int milligrams, int aDay, String since) {
         JsonObject medicine = about("MedicationRequest", id, name, "subject");
         Object what = medicine.remove("code");
-        JsonObject repeat =
-                new JsonObject().put("frequency", aDay).put("period", 1).put("periodUnit", "d");
-        JsonObject amount = new JsonObject().put("doseQuantity", quantity(milligrams, "mg"));
-        JsonObject dose = new JsonObject()
-                .put("timing", new JsonObject().put("repeat", repeat))
-                .put("doseAndRate", new JsonArray().add(amount));
+        JsonObject dose = json(
+                "{timing: {repeat: {frequency: ?, period: 1, periodUnit: 'd'}}, doseAndRate: [{doseQuantity: ?}]}",
+                aDay,
+                quantity(milligrams, "mg"));
         return medicine.put("status", "active")
                 .put("intent", "order")
                 .put("medicationCodeableConcept", what)

@@ -1,5 +1,6 @@
 package health.countersign.member;
 
+import static health.countersign.platform.http.JsonText.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
@@ -60,8 +61,7 @@ class RecordSpeedIT extends Ward {
             for (int number = from; number < Math.min(size, from + OF_ONE_CHANGE); number++) {
                 entries.add(entry(number, size, patient));
             }
-            String change = Laptop.await(
-                            laptop.post("hospital-a", changes(card), change(entries.toArray(JsonObject[]::new))))
+            String change = post("hospital-a", changes(card), change(entries.toArray(JsonObject[]::new)))
                     .bodyAsJsonObject()
                     .getString("change");
             String state;
@@ -77,8 +77,7 @@ class RecordSpeedIT extends Ward {
         int visit = number / OF_ONE_VISIT;
         String day = TODAY.minusDays(visit * 9_000L * OF_ONE_VISIT / size).toString();
         boolean stands = visit % 8 == 0;
-        JsonObject subject = new JsonObject().put("reference", "Patient/" + patient);
-        JsonObject entry = new JsonObject().put("id", "e" + number).put("subject", subject);
+        JsonObject entry = json("{id: ?, subject: {reference: ?}}", "e" + number, "Patient/" + patient);
         return switch (number % OF_ONE_VISIT) {
             case 0 ->
                 entry.put("resourceType", "Encounter")
@@ -125,17 +124,11 @@ class RecordSpeedIT extends Ward {
     }
 
     private static JsonObject amount(double value) {
-        return new JsonObject()
-                .put("value", value)
-                .put("unit", "mmol/L")
-                .put("system", "http://unitsofmeasure.org")
-                .put("code", "mmol/L");
+        return json("{value: ?, unit: 'mmol/L', system: 'http://unitsofmeasure.org', code: 'mmol/L'}", value);
     }
 
     private static JsonObject concept(String system, String code, String text) {
-        return new JsonObject()
-                .put("coding", new JsonArray().add(coding(system, code, text)))
-                .put("text", text);
+        return json("{coding: [?], text: ?}", coding(system, code, text), text);
     }
 
     private static JsonObject coding(String system, String code, String text) {

@@ -1,15 +1,13 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.client.HttpResponse;
 import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -20,7 +18,6 @@ class TraceIT extends Ward {
 
     @Test
     void eachNameOfACommittedEntryLeadsToItsSteps() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         String number = "R 2026/117 ü" + patient;
         JsonObject observation = numbered(observation(UUID.randomUUID().toString(), patient), number);
@@ -46,20 +43,18 @@ class TraceIT extends Ward {
             assertThat(found.getJsonArray("sealedBy")).isNotEmpty();
             assertThat(time(found.getJsonObject("receipt"))).isBetween(time(found), System.currentTimeMillis());
         }
-        assertThat(reads("hospital-a", card).stream().map(read -> ((JsonObject) read).getString("what")))
-                .contains("trace");
+        assertThat(whatWasRead("hospital-a", card)).contains("trace");
     }
 
     @Test
     void whatWasRefusedIsFoundByItsNumberByWhoeverRefusedIt() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         String number = "refused-" + patient;
         JsonObject stray = numbered(observation(UUID.randomUUID().toString(), "somebody-else"), number);
         String change = submit("hospital-a", changes(card), stray).getString("change");
 
         for (String organization : List.of("hospital-a", "hospital-b")) {
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            eventually(() -> {
                 JsonObject found = only(trace(organization, number), change);
                 assertThat(found.getString("state")).isEqualTo("rejected");
                 assertThat(found.getJsonArray("refusals"))
@@ -79,13 +74,10 @@ class TraceIT extends Ward {
         assertThat(trace("clinic", number))
                 .isEqualTo(new JsonObject().put("changes", new JsonArray()).put("complete", true));
 
-        assertThat(reads("clinic", "00000000-0000-0000-0000-000000000000").stream()
-                        .map(read -> ((JsonObject) read).getString("what")))
+        assertThat(whatWasRead("clinic", "00000000-0000-0000-0000-000000000000"))
                 .contains("trace " + number);
-        assertThat(await(laptop.get("clinic", "insurer", "/v1/trace/" + number)).statusCode())
-                .isEqualTo(403);
-        assertThat(await(laptop.get("clinic", "clinic", "/v1/trace/%20")).statusCode())
-                .isEqualTo(400);
+        expect(403, await(laptop.get("clinic", "insurer", "/v1/trace/" + number)));
+        expect(400, get("clinic", "/v1/trace/%20"));
     }
 
     private static JsonObject numbered(JsonObject resource, String number) {
@@ -94,10 +86,8 @@ class TraceIT extends Ward {
     }
 
     private static JsonObject trace(String organization, String name) throws Exception {
-        String text = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
-        HttpResponse<Buffer> answer = await(laptop.get(organization, organization, "/v1/trace/" + text));
-        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(200);
-        return answer.bodyAsJsonObject();
+        String text = URLEncoder.encode(name, UTF_8).replace("+", "%20");
+        return expect(200, get(organization, "/v1/trace/" + text)).bodyAsJsonObject();
     }
 
     private static JsonObject only(JsonObject traced, String change) {

@@ -1,11 +1,14 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonText.textAt;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
@@ -40,7 +43,6 @@ class UnconfirmedEntriesIT extends Ward {
 
     @Test
     void anAllergyIsOnTheCardFromTheFirstMomentAndProposedAgainUntilSomebodyConfirmsIt() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         leaveAlone();
 
@@ -54,42 +56,32 @@ class UnconfirmedEntriesIT extends Ward {
         assertThat(section("hospital-a", card, "medical")).isEmpty();
         assertThat(unconfirmed("insurer", card, "medical")).isEmpty();
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        eventually(() -> {
             JsonObject expired = proposal("hospital-a", first);
             assertThat(expired.getString("state")).as(expired.encodePrettily()).isEqualTo("expired");
             assertThat(expired.getString("replacedBy")).isNotEmpty();
         });
-        laptop.stop("hospital-a");
-        laptop.start("hospital-a");
+        restart("hospital-a");
         assertThat(unconfirmed("hospital-a", card, "medical")).hasSize(1);
 
         colleaguesComeBack();
 
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(section("clinic", card, "medical")).hasSize(1));
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(unconfirmed("clinic", card, "medical")).isEmpty());
+        eventually(() -> assertThat(section("clinic", card, "medical")).hasSize(1));
+        eventually(() -> assertThat(unconfirmed("clinic", card, "medical")).isEmpty());
         assertThat(history("clinic", card).getJsonArray("changes")).hasSize(2);
     }
 
     @Test
     void whatItsAuthorWithdrawsIsShownAsSuchAndNeverComesBack() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         leaveAlone();
         String change = propose(card, allergy(patient), LONG);
 
-        await().atMost(PATIENCE)
-                .untilAsserted(() ->
-                        assertThat(withdraw("insurer", change).statusCode()).isEqualTo(403));
-        HttpResponse<Buffer> answer = withdraw("hospital-a", change);
-
-        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(200);
+        eventually(() -> expect(403, withdraw("insurer", change)));
+        expect(200, withdraw("hospital-a", change));
         assertThat(withdraw("hospital-a", change).statusCode()).as("again").isEqualTo(200);
         for (String organization : List.of("hospital-a", "insurer")) {
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            eventually(() -> {
                 JsonObject withdrawn = proposal(organization, change);
                 assertThat(withdrawn.getString("state"))
                         .as(withdrawn.encodePrettily())
@@ -104,7 +96,6 @@ class UnconfirmedEntriesIT extends Ward {
     /** Whoever confirms them is as fast as whoever takes them back. */
     @Test
     void withdrawnIsSaidOfThoseOnlyThatAreNotCommitted() throws Exception {
-        String patient = UUID.randomUUID().toString();
         String card = open(patient);
         Map<String, Future<HttpResponse<Buffer>>> answers = new LinkedHashMap<>();
         for (int i = 0; i < 10; i++) {
@@ -114,10 +105,8 @@ class UnconfirmedEntriesIT extends Ward {
         }
 
         for (Map.Entry<String, Future<HttpResponse<Buffer>>> each : answers.entrySet()) {
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(
-                                    proposal("hospital-a", each.getKey()).getBoolean("final"))
-                            .isTrue());
+            eventually(() -> assertThat(proposal("hospital-a", each.getKey()).getBoolean("final"))
+                    .isTrue());
             JsonObject ended = proposal("hospital-a", each.getKey());
             boolean committed = ended.getString("state").equals("committed");
             assertThat(await(each.getValue()).statusCode())
@@ -130,26 +119,20 @@ class UnconfirmedEntriesIT extends Ward {
     @Test
     void thosePaidDoNotDecideAndTheirAnswersAreKept() throws Exception {
         String card = open(UUID.randomUUID().toString());
-        String opening = history("hospital-a", card)
-                .getJsonArray("changes")
-                .getJsonObject(0)
-                .getString("change");
+        String opening = textAt(history("hospital-a", card), "/changes/0/change");
 
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(proposal("hospital-a", opening).getJsonArray("approvals").stream()
-                                .map(approval -> ((JsonObject) approval).getString("organization")))
-                        .contains("billing-office", "insurer"));
-        HttpResponse<Buffer> late = withdraw("hospital-a", opening);
-        assertThat(late.statusCode()).as(late.bodyAsString()).isEqualTo(409);
-        assertThat(reads("hospital-a", card).stream().map(read -> ((JsonObject) read).getString("what")))
-                .contains("withdrawal " + opening);
+        eventually(() -> assertThat(proposal("hospital-a", opening).getJsonArray("approvals").stream()
+                        .map(approval -> ((JsonObject) approval).getString("organization")))
+                .contains("billing-office", "insurer"));
+        expect(409, withdraw("hospital-a", opening));
+        assertThat(whatWasRead("hospital-a", card)).contains("withdrawal " + opening);
     }
 
     private static String propose(String card, JsonObject resource, int seconds) throws Exception {
         JsonObject body = change(resource).put("deadlineSeconds", seconds).put("repeat", true);
-        HttpResponse<Buffer> answer = await(laptop.post("hospital-a", changes(card), body));
-        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(202);
-        return answer.bodyAsJsonObject().getString("change");
+        return expect(202, post("hospital-a", changes(card), body))
+                .bodyAsJsonObject()
+                .getString("change");
     }
 
     private static HttpResponse<Buffer> withdraw(String organization, String change) throws Exception {
@@ -158,27 +141,18 @@ class UnconfirmedEntriesIT extends Ward {
 
     private static Future<HttpResponse<Buffer>> withdrawal(String organization, String change) {
         String path = "/v1/proposals/" + change;
-        return laptop.request(laptop.client().delete(laptop.port(organization), "127.0.0.1", path), organization)
-                .send();
-    }
-
-    private static JsonArray unconfirmed(String organization, String card, String section) throws Exception {
-        return await(laptop.get(organization, organization, "/v1/cards/" + card))
-                .bodyAsJsonObject()
-                .getJsonObject("sections", new JsonObject())
-                .getJsonObject(section, new JsonObject())
-                .getJsonArray("unconfirmed", new JsonArray());
+        return request(organization, HttpMethod.DELETE, path).send();
     }
 
     private static JsonObject allergy(String patient) {
-        JsonObject coding = new JsonObject()
-                .put("system", "http://snomed.info/sct")
-                .put("code", "91936005")
-                .put("display", "Allergy to penicillin");
-        return new JsonObject()
-                .put("resourceType", "AllergyIntolerance")
-                .put("id", "penicillin")
-                .put("code", new JsonObject().put("coding", new JsonArray().add(coding)))
-                .put("patient", new JsonObject().put("reference", "Patient/" + patient));
+        return json("""
+                {resourceType: 'AllergyIntolerance', id: 'penicillin',
+                 code: {coding: [{system: 'http://snomed.info/sct', code: '91936005',
+                 display: 'Allergy to penicillin'}]}, patient: {reference: ?}}
+                """, "Patient/" + patient);
+    }
+
+    private static JsonArray unconfirmed(String organization, String card, String section) {
+        return part(organization, card, section + "/unconfirmed");
     }
 }

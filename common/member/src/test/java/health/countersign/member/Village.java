@@ -1,20 +1,26 @@
 package health.countersign.member;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Answer;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Form;
+import health.countersign.domain.Header;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
+import health.countersign.domain.Proposal;
 import health.countersign.domain.Role;
-import health.countersign.domain.Section;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.answer.LostOutcomes;
 import health.countersign.member.answer.Reviewer;
@@ -31,18 +37,19 @@ import health.countersign.member.review.resource.MemberReference;
 import health.countersign.member.review.resource.SectionTable;
 import health.countersign.member.review.rule.SharedRules;
 import health.countersign.member.store.Database;
-import health.countersign.member.store.engine.Durability;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.engine.StoreSettings;
+import health.countersign.member.store.entry.Entries;
 import health.countersign.member.store.ledger.Amendments;
 import health.countersign.member.store.ledger.CommittedChange;
 import health.countersign.member.store.proposal.Outbox.OutboxRecord;
+import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.submit.Author;
+import health.countersign.member.submit.Resubmitter;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.view.Commit;
 import health.countersign.platform.log.EventCodec;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +60,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -67,6 +75,15 @@ public final class Village implements AutoCloseable {
     public record House(MemberIdentity self, Database database, Author author, Reviewer reviewer) {
         public <T> T write(Function<Session, T> work) {
             return database.write(work).join();
+        }
+
+        /** Writes what gives nothing back. */
+        public void run(Consumer<Session> work) {
+            Stores.run(database, work);
+        }
+
+        public <T> T read(Function<Session, T> work) {
+            return database.read(work);
         }
 
         /** Signs a submission, as if the log had taken it. */
@@ -85,6 +102,30 @@ public final class Village implements AutoCloseable {
         public List<ProposalSubmitted> signTogether(Submission... together) {
             return write(session -> author.sign(session, List.of(together), true)).stream()
                     .map(House::signed)
+                    .toList();
+        }
+
+        /** The same proposal with these fields in its header, signed again. */
+        public ProposalSubmitted resign(ProposalSubmitted submitted, Map<String, Object> fields) {
+            Map<String, Object> tree = submitted.proposal().header().tree();
+            tree.putAll(fields);
+            Header header = Header.of(tree);
+            Proposal proposal = new Proposal(header, keys().approval().sign(Proposal.signedBytes(header)));
+            return new ProposalSubmitted(proposal, submitted.ciphertext(), submitted.wraps());
+        }
+
+        /** What it proposes in the place of a change that ended so. */
+        public List<ProposalSubmitted> resubmit(Event outcome) {
+            Resubmitter resubmitter = new Resubmitter(self, author, InstantSource.fixed(NOW));
+            return write(session -> resubmitter.resubmit(session, new Proposals(session).ended(outcome))).stream()
+                    .map(House::signed)
+                    .toList();
+        }
+
+        /** The entries of a card that it reads, as {@code Type/id}. */
+        public List<String> names(CardId card) {
+            return write(session -> new Entries(session).current(card)).stream()
+                    .map(Entries.Stored::name)
                     .toList();
         }
 
@@ -114,9 +155,7 @@ public final class Village implements AutoCloseable {
 
     /** Each keeps its read model in a file below this directory. */
     public Village(Path directory) throws Exception {
-        this(
-                directory,
-                id -> StoreSettings.sqlite(directory.resolve(id.value()).resolve("view.db"), Durability.PROCESS));
+        this(directory, id -> assertDoesNotThrow(() -> Stores.empty(directory.resolve(id.value()))));
     }
 
     /** Each keeps its read model where this says. */
@@ -183,13 +222,26 @@ public final class Village implements AutoCloseable {
     }
 
     private static void enter(House house, Amendment amendment) {
-        house.write(session -> {
+        house.run(session -> {
             for (int lane = 0; lane < amendment.document().lanes(); lane++) {
                 new Amendments(session).enter(new LedgerPosition(lane, 1, "ab".repeat(32), 1), amendment);
             }
             house.self().recall(session);
-            return null;
         });
+    }
+
+    /** An organization signs a submission, and everybody takes it from the log. */
+    public ProposalSubmitted propose(String organization, Submission submission) {
+        ProposalSubmitted change = house(organization).sign(submission);
+        deliver(change);
+        return change;
+    }
+
+    /** The same, and everybody sees it committed. */
+    public ProposalSubmitted agree(String organization, Submission submission) {
+        ProposalSubmitted change = propose(organization, submission);
+        commit(change);
+        return change;
     }
 
     public House house(String organization) {
@@ -219,11 +271,10 @@ public final class Village implements AutoCloseable {
         var evidence = new EndorsedChange(submitted.proposal(), approvals, List.of());
         by.stream()
                 .map(houses::get)
-                .forEach(house -> house.write(session -> {
+                .forEach(house -> house.run(session -> {
                     LedgerPosition position = new LedgerPosition(
                             house.self().lane(evidence.header().card()), seq, "ab".repeat(32), seq);
                     new Commit(house.self(), session).apply(new CommittedChange(evidence, position, PLACE), NOW);
-                    return null;
                 }));
     }
 
@@ -252,33 +303,34 @@ public final class Village implements AutoCloseable {
     }
 
     private static Submission opening(CardId card, Content.Entry patient) {
-        Submission change = change(card, patient);
-        return new Submission(
-                card,
-                Optional.of(Parties.ALL),
-                Section.IDENTITY,
-                "opened",
-                change.entries(),
-                change.resources(),
-                Set.of(),
-                List.of(),
-                Map.of(),
-                Set.of(),
-                Duration.ofHours(1),
-                Optional.empty());
+        return opening(card, Parties.ALL, patient);
+    }
+
+    public static Submission opening(CardId card, Parties parties, Content.Entry patient) {
+        return submission(card, Optional.of(parties), Map.of(), patient);
     }
 
     public static Submission change(CardId card, Content.Entry... entries) {
+        return submission(card, Optional.empty(), Map.of(), entries);
+    }
+
+    /** A change that names the versions that it replaces. */
+    public static Submission change(CardId card, Map<String, Optional<ChangeId>> bases, Content.Entry entry) {
+        return submission(card, Optional.empty(), bases, entry);
+    }
+
+    private static Submission submission(
+            CardId card, Optional<Parties> opens, Map<String, Optional<ChangeId>> bases, Content.Entry... entries) {
         return new Submission(
                 card,
-                Optional.empty(),
+                opens,
                 SectionTable.r4().sectionOf(entries[0].type()),
-                "a reason",
+                opens.isPresent() ? "opened" : "a reason",
                 List.of(entries),
                 Stream.of(entries).map(Content.Entry::resource).toList(),
                 Set.of(),
                 List.of(),
-                Map.of(),
+                bases,
                 Set.of(),
                 Duration.ofHours(1),
                 Optional.empty());
@@ -307,7 +359,7 @@ public final class Village implements AutoCloseable {
 
     public static Content.Entry entry(String type, String id, String fields) {
         String body = "{\"resourceType\":\"%s\",\"id\":\"%s\",%s}".formatted(type, id, fields);
-        return new Content.Entry(type, id, Bytes.of(body.getBytes(StandardCharsets.UTF_8)));
+        return new Content.Entry(type, id, Bytes.of(body.getBytes(UTF_8)));
     }
 
     @Override

@@ -1,8 +1,11 @@
 package health.countersign.member;
 
-import static health.countersign.member.Laptop.await;
+import static health.countersign.platform.http.JsonText.at;
+import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonText.texts;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Event;
@@ -12,26 +15,27 @@ import health.countersign.member.charter.AmendmentFile;
 import health.countersign.member.charter.Drafting;
 import health.countersign.member.charter.History;
 import health.countersign.member.charter.OfflineKeys;
-import health.countersign.member.store.engine.Durability;
 import health.countersign.member.store.engine.StoreSettings;
-import health.countersign.platform.log.EventReader;
+import health.countersign.platform.log.LogContents;
 import health.countersign.platform.log.Topic;
-import health.countersign.platform.log.TopicLane;
-import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.HttpResponse;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
-import org.awaitility.Awaitility;
+import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +49,14 @@ abstract class Ward {
 
     static Laptop laptop;
 
+    /** The id of somebody who has no card when a test begins. */
+    String patient;
+
+    @BeforeEach
+    void nextPatient() {
+        patient = UUID.randomUUID().toString();
+    }
+
     @BeforeAll
     void start() throws Exception {
         laptop = new Laptop(directory, stores());
@@ -53,7 +65,7 @@ abstract class Ward {
 
     /** Where each organization keeps its read model. */
     Function<OrganizationId, StoreSettings> stores() {
-        return id -> StoreSettings.sqlite(Laptop.file(directory, id), Durability.PROCESS);
+        return Laptop.inFiles(directory);
     }
 
     @AfterAll
@@ -64,95 +76,147 @@ abstract class Ward {
         }
     }
 
-    static List<Event> logged(Topic topic) throws Exception {
-        List<Event> events = new ArrayList<>();
-        EventReader reader = await(laptop.log.readAll("test", TopicLane.all(Set.of(topic), 4), poll -> {
-            synchronized (events) {
-                poll.events().forEach(events::add);
-            }
-            return Future.succeededFuture();
-        }));
-        await(reader.caughtUp());
-        await(reader.close());
-        return events;
+    static List<Event> logged(Topic topic) {
+        return LogContents.events(laptop.log, topic, 4);
     }
 
-    static JsonArray section(String organization, String card, String section) throws Exception {
-        return await(laptop.get(organization, organization, "/v1/cards/" + card))
-                .bodyAsJsonObject()
-                .getJsonObject("sections", new JsonObject())
-                .getJsonObject(section, new JsonObject())
-                .getJsonArray("entries", new JsonArray());
+    static HttpRequest<Buffer> request(String organization, HttpMethod method, String path) {
+        return laptop.request(laptop.anonymous(organization, method, path), organization);
     }
 
-    static JsonObject history(String organization, String card) throws Exception {
-        return await(laptop.get(organization, organization, "/v1/cards/" + card + "/history"))
-                .bodyAsJsonObject();
+    static HttpResponse<Buffer> get(String organization, String path) {
+        return await(laptop.get(organization, organization, path));
     }
 
-    static JsonArray reads(String organization, String card) throws Exception {
-        return await(laptop.get(organization, organization, "/v1/cards/" + card + "/reads"))
-                .bodyAsJsonObject()
-                .getJsonArray("reads");
+    static JsonObject read(String organization, String path) {
+        return get(organization, path).bodyAsJsonObject();
     }
 
-    static String open(String patient) throws Exception {
-        JsonObject opened = submit("hospital-a", "/v1/cards", patient(patient));
-        JsonObject proposal = proposal("hospital-a", opened.getString("change"));
-        assertThat(proposal.getString("state")).as(proposal.encodePrettily()).isEqualTo("committed");
-        return opened.getString("card");
+    static HttpResponse<Buffer> post(String organization, String path, JsonObject body) {
+        return await(laptop.post(organization, path, body));
+    }
+
+    /** The same answer, which must have this status. */
+    static HttpResponse<Buffer> expect(int status, HttpResponse<Buffer> answer) {
+        assertThat(answer.statusCode()).as(answer::bodyAsString).isEqualTo(status);
+        return answer;
+    }
+
+    /** A service knows where those are that were started before it. */
+    static void restart(String organization) {
+        laptop.stop(organization);
+        laptop.start(organization);
+    }
+
+    static void deleteView(String organization) throws IOException {
+        PathUtils.cleanDirectory(
+                Laptop.file(directory, new OrganizationId(organization)).getParent());
+    }
+
+    static JsonArray section(String organization, String card, String section) {
+        return part(organization, card, section + "/entries");
+    }
+
+    /** A list below the sections of a card; empty while the card is not there. */
+    static JsonArray part(String organization, String card, String pointer) {
+        return at(read(organization, "/v1/cards/" + card), "/sections/" + pointer) instanceof JsonArray list
+                ? list
+                : new JsonArray();
+    }
+
+    static List<String> whatWasRead(String organization, String card) {
+        return texts(reads(organization, card), "what");
+    }
+
+    static JsonObject history(String organization, String card) {
+        return read(organization, "/v1/cards/" + card + "/history");
+    }
+
+    static JsonArray reads(String organization, String card) {
+        return read(organization, "/v1/cards/" + card + "/reads").getJsonArray("reads");
+    }
+
+    static String open(String patient) {
+        return committed("hospital-a", submit("hospital-a", "/v1/cards", patient(patient)))
+                .getString("card");
+    }
+
+    /** Adds an entry; the id of its change, which is committed. */
+    static String commit(String organization, String card, JsonObject resource) {
+        return committed(organization, submit(organization, changes(card), resource))
+                .getString("change");
+    }
+
+    /** The same answer to a submission, whose change must be committed at this organization. */
+    static JsonObject committed(String organization, JsonObject taken) {
+        committed(organization, taken.getString("change"));
+        return taken;
+    }
+
+    static void committed(String organization, String change) {
+        JsonObject report = proposal(organization, change);
+        assertThat(report.getString("state")).as(report::encodePrettily).isEqualTo("committed");
     }
 
     static String changes(String card) {
         return "/v1/cards/" + card + "/changes";
     }
 
-    static JsonObject submit(String organization, String path, JsonObject resource) throws Exception {
+    static JsonObject submit(String organization, String path, JsonObject resource) {
         return taken(organization, path, change(resource));
     }
 
     /** Submits a newer version of what another organization wrote. */
-    static JsonObject correct(String organization, String card, JsonObject resource, String version) throws Exception {
+    static JsonObject correct(String organization, String card, JsonObject resource, String version) {
         String name = resource.getString("resourceType") + "/" + resource.getString("id");
         return taken(organization, changes(card), change(resource).put("bases", new JsonObject().put(name, version)));
     }
 
-    private static JsonObject taken(String organization, String path, JsonObject change) throws Exception {
-        HttpResponse<Buffer> answer = await(laptop.post(organization, path, change));
-        assertThat(answer.statusCode()).as(answer.bodyAsString()).isEqualTo(202);
-        return answer.bodyAsJsonObject();
+    private static JsonObject taken(String organization, String path, JsonObject change) {
+        return expect(202, post(organization, path, change)).bodyAsJsonObject();
     }
 
-    static JsonObject proposal(String organization, String change) throws Exception {
-        return await(laptop.get(organization, organization, "/v1/proposals/" + change))
-                .bodyAsJsonObject();
+    static JsonObject proposal(String organization, String change) {
+        return read(organization, "/v1/proposals/" + change);
     }
 
     static JsonObject change(JsonObject... resources) {
-        JsonArray entries = new JsonArray();
-        for (JsonObject resource : resources) {
-            entries.add(new JsonObject().put("resource", resource));
-        }
-        return new JsonObject().put("reason", "a test").put("entries", entries);
+        return json(
+                "{reason: 'a test', entries: ?}",
+                Stream.of(resources)
+                        .map(each -> JsonObject.of("resource", each))
+                        .toList());
+    }
+
+    static JsonObject bundle(String type, JsonObject... entries) {
+        return json("{resourceType: 'Bundle', type: ?, entry: ?}", type, List.of(entries));
+    }
+
+    /** The entry of a Bundle that creates a resource. */
+    static JsonObject entry(JsonObject resource) {
+        return json("{resource: ?, request: {method: 'POST', url: ?}}", resource, resource.getString("resourceType"));
+    }
+
+    static JsonObject reference(String text) {
+        return JsonObject.of("reference", text);
+    }
+
+    static JsonObject encounter(String patient) {
+        return json("""
+                {resourceType: 'Encounter', id: 'e1', status: 'finished', class: {code: 'AMB'}, subject: ?,
+                 period: {start: '2026-03-01T08:00:00+01:00', end: '2026-03-01T09:00:00+01:00'}}
+                """, reference("Patient/" + patient));
     }
 
     static JsonObject patient(String id) {
-        return new JsonObject()
-                .put("resourceType", "Patient")
-                .put("id", id)
-                .put("name", new JsonArray().add(new JsonObject().put("family", "Canary-Family")))
-                .put("birthDate", "1980-02-03");
+        return json("{resourceType: 'Patient', id: ?, name: [{family: 'Canary-Family'}], birthDate: '1980-02-03'}", id);
     }
 
     static JsonObject observation(String id, String patient) {
-        JsonObject coding = new JsonObject().put("system", "http://loinc.org").put("code", "canary-1234-5");
-        return new JsonObject()
-                .put("resourceType", "Observation")
-                .put("id", id)
-                .put("status", "final")
-                .put("code", new JsonObject().put("coding", new JsonArray().add(coding)))
-                .put("subject", new JsonObject().put("reference", "Patient/" + patient))
-                .put("effectiveDateTime", "2026-01-02T10:00:00Z");
+        return json("""
+                {resourceType: 'Observation', id: ?, status: 'final', code: {coding: [{system: 'http://loinc.org',
+                 code: 'canary-1234-5'}]}, subject: {reference: ?}, effectiveDateTime: '2026-01-02T10:00:00Z'}
+                """, id, "Patient/" + patient);
     }
 
     /** Makes the first amendment, and waits until every member has entered it. */
@@ -164,16 +228,11 @@ abstract class Ward {
             file = new OfflineKeys(member, offline, Ed25519.preferred()).sign(file);
         }
         JsonObject signed = new JsonObject(CanonicalJson.text(file.amendment().tree()));
-        Laptop.await(laptop.post("hospital-a", "/v1/consortium/amendments", signed));
+        await(laptop.post("hospital-a", "/v1/consortium/amendments", signed));
         for (OrganizationId member : history.latest().members()) {
             String id = member.value();
-            Awaitility.await()
-                    .atMost(PATIENCE)
-                    .until(() -> Laptop.await(laptop.get(id, id, "/v1/consortium/epochs"))
-                            .bodyAsJsonObject()
-                            .getJsonArray("lanes")
-                            .stream()
-                            .allMatch(lane -> ((JsonObject) lane).getInteger("version") == 2));
+            until(() -> read(id, "/v1/consortium/epochs").getJsonArray("lanes").stream()
+                    .allMatch(lane -> ((JsonObject) lane).getInteger("version") == 2));
         }
     }
 }

@@ -1,18 +1,16 @@
 package health.countersign.platform;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.platform.operations.LogSettings;
 import health.countersign.platform.operations.ManagementSettings;
+import health.countersign.processes.JavaProgram;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,7 +55,7 @@ class LauncherIT {
     @Test
     void aServiceStartsAndStopsInOrderOnSigterm() throws Exception {
         Process service = run(Map.of("COUNTERSIGN_WORD", "sesame", "COUNTERSIGN_MANAGEMENT_PORT", "0"));
-        try (BufferedReader log = log(service)) {
+        try (BufferedReader log = service.inputReader(UTF_8)) {
             JsonObject serves = new JsonObject(log.readLine());
             assertThat(serves.getString("message")).isEqualTo("listening for health checks and metrics");
             assertThat(serves.getString("routes")).isEqualTo("GET /livez, GET /metrics, GET /readyz, GET /version");
@@ -79,7 +77,7 @@ class LauncherIT {
     @Test
     void aServiceThatCannotStartSaysWhyInWords() throws Exception {
         Process service = run(Map.of("COUNTERSIGN_WORD", "open", "COUNTERSIGN_MANAGEMENT_PORT", "0"));
-        try (BufferedReader log = log(service)) {
+        try (BufferedReader log = service.inputReader(UTF_8)) {
             assertThat(log.lines().collect(Collectors.joining("\n")))
                     .contains("toy could not start: that is not the word");
         }
@@ -89,7 +87,7 @@ class LauncherIT {
     @Test
     void anErrorOfTheJvmEndsTheService() throws Exception {
         Process service = run(Map.of("COUNTERSIGN_WORD", "bomb", "COUNTERSIGN_MANAGEMENT_PORT", "0"));
-        try (BufferedReader log = log(service)) {
+        try (BufferedReader log = service.inputReader(UTF_8)) {
             assertThat(log.lines().collect(Collectors.joining("\n"))).contains("OutOfMemoryError: planted");
             assertThat(service.waitFor()).isEqualTo(3);
         } finally {
@@ -100,7 +98,7 @@ class LauncherIT {
     @Test
     void settingsThatCannotBeUsedAreAllNamed() throws Exception {
         Process service = run(Map.of("COUNTERSIGN_MANAGEMENT_PORT", "many", "COUNTERSIGN_WROD", "sesame"));
-        try (BufferedReader log = log(service)) {
+        try (BufferedReader log = service.inputReader(UTF_8)) {
             assertThat(log.lines().collect(Collectors.joining("\n")))
                     .contains("toy: invalid settings:")
                     .contains("COUNTERSIGN_WORD) is missing", "COUNTERSIGN_MANAGEMENT_PORT) must be a whole number")
@@ -112,24 +110,17 @@ class LauncherIT {
     @Test
     void argumentsThatMeanNothingAreRefused() throws Exception {
         Process service = run(Map.of(), "--help-me");
-        try (BufferedReader log = log(service)) {
+        try (BufferedReader log = service.inputReader(UTF_8)) {
             assertThat(log.lines().collect(Collectors.joining())).contains("the path of its settings file");
         }
         assertThat(service.waitFor()).isEqualTo(2);
     }
 
     private static Process run(Map<String, String> environment, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), ToyMain.class.getName()));
-        command.addAll(List.of(arguments));
+        List<String> command = JavaProgram.command(ToyMain.class.getName(), List.of(), List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("COUNTERSIGN_"));
         builder.environment().putAll(environment);
         return builder.start();
-    }
-
-    private static BufferedReader log(Process process) {
-        return new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
     }
 }

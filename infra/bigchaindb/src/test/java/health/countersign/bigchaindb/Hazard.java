@@ -1,5 +1,7 @@
 package health.countersign.bigchaindb;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.ledger.Asset;
 import health.countersign.ledger.Base58;
 import health.countersign.ledger.Condition;
@@ -12,7 +14,6 @@ import health.countersign.ledger.SigningKey;
 import health.countersign.ledger.TransactionBody;
 import health.countersign.ledger.Wallet;
 import io.vertx.core.buffer.Buffer;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
@@ -46,7 +47,7 @@ record Hazard(String name, Buffer content) {
         return Stream.concat(
                         Stream.of(new byte[] {-1}),
                         Stream.of("[]", "5", "{}", "{\"id\":", "[".repeat(50_000))
-                                .map(text -> text.getBytes(StandardCharsets.UTF_8)))
+                                .map(text -> text.getBytes(UTF_8)))
                 .map(bytes -> new Hazard("%d bytes of rubbish".formatted(bytes.length), Buffer.buffer(bytes)))
                 .toList();
     }
@@ -94,7 +95,7 @@ record Hazard(String name, Buffer content) {
 
     private static byte[] sha3(String text) {
         try {
-            return MessageDigest.getInstance("SHA3-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            return MessageDigest.getInstance("SHA3-256").digest(text.getBytes(UTF_8));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }

@@ -1,7 +1,6 @@
 package health.countersign.bigchaindb;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
@@ -120,7 +119,7 @@ public abstract class LedgerNodeContract extends NodeAnswersContract {
 
         assertThat(failure).isInstanceOf(LedgerUnknown.class);
         wire.mend();
-        await().until(() -> result(far.find(tx.id())).isPresent());
+        Awaitility.await().until(() -> result(far.find(tx.id())).isPresent());
         assertThat(failure(far.post(tx))).isInstanceOf(LedgerUnknown.class);
         assertThat(result(far.heights(tx.id()))).hasSize(1);
         far.close();
@@ -140,8 +139,9 @@ public abstract class LedgerNodeContract extends NodeAnswersContract {
                     last.posting(rivals.get(1).bytes());
 
             bothTaken = one.join().status() == 202 && other.join().status() == 202;
-            Transaction winner =
-                    await().until(() -> winner(rivals), Optional::isPresent).get();
+            Transaction winner = Awaitility.await()
+                    .until(() -> winner(rivals), Optional::isPresent)
+                    .get();
             commit(wallet.transfer(winner, "goes on"));
             assertThat(rivals.stream().filter(this::isCommitted)).containsExactly(winner);
         }
@@ -168,15 +168,15 @@ public abstract class LedgerNodeContract extends NodeAnswersContract {
         List<String> delivered = new CopyOnWriteArrayList<>();
         LaneFollower follower = follow(far, chain.get(0).id(), delivered);
         commit(chain.get(1));
-        await().until(() -> delivered.size() == 2);
+        Awaitility.await().until(() -> delivered.size() == 2);
 
         wire.cut();
         chain.subList(2, 5).forEach(this::commit);
         wire.mend();
 
-        await().until(() -> delivered.size() == 5);
+        Awaitility.await().until(() -> delivered.size() == 5);
         commit(chain.get(5));
-        await().until(() -> delivered.size() == 6);
+        Awaitility.await().until(() -> delivered.size() == 6);
         assertThat(delivered)
                 .containsExactlyElementsOf(chain.stream().map(Transaction::id).toList());
         follower.close();
@@ -213,7 +213,8 @@ public abstract class LedgerNodeContract extends NodeAnswersContract {
         underTest().restore();
         for (Node node : underTest().nodes()) {
             NodeHttp each = new NodeHttp(node.api());
-            await().until(() -> each.get("/api/v1/transactions/" + next.id()).status() == 200);
+            Awaitility.await()
+                    .until(() -> each.get("/api/v1/transactions/" + next.id()).status() == 200);
         }
     }
 
@@ -231,7 +232,7 @@ public abstract class LedgerNodeContract extends NodeAnswersContract {
                 .as("committed by too few, or by nobody")
                 .isFalse();
         underTest().restoreOne();
-        await().until(() -> {
+        Awaitility.await().until(() -> {
             outcome(ledger.post(tx)).ifPresent(unknown -> assertThat(unknown).isNotInstanceOf(LedgerRefused.class));
             return isCommitted(tx);
         });

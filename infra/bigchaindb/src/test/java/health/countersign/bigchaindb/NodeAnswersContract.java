@@ -1,5 +1,6 @@
 package health.countersign.bigchaindb;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 import static org.awaitility.Awaitility.await;
@@ -14,7 +15,6 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -207,8 +207,7 @@ abstract class NodeAnswersContract extends LedgerContract {
                     .forEach((path, status) ->
                             all.assertThat(http().get(path).status()).as(path).isEqualTo(status));
             for (String body : List.of("{", "", "{\"operation\":\"CREATE\"}")) {
-                all.assertThat(http().post(body.getBytes(StandardCharsets.UTF_8))
-                                .status())
+                all.assertThat(http().post(body.getBytes(UTF_8)).status())
                         .as(body)
                         .isEqualTo(400);
             }

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +31,7 @@ class ContainersIT {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static ContainerConsortium consortium;
 
     @BeforeAll
@@ -45,13 +46,6 @@ class ContainersIT {
                 Engine.image("validator"),
                 Engine.image("notification"))));
         consortium = ContainerConsortium.start(directory);
-    }
-
-    @AfterAll
-    static void stop() {
-        if (consortium != null) {
-            consortium.close();
-        }
     }
 
     @Test

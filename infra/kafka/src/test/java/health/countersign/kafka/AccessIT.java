@@ -1,9 +1,11 @@
 package health.countersign.kafka;
 
-import static health.countersign.kafka.ThreeBrokers.await;
 import static health.countersign.kafka.ThreeBrokers.north;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import health.countersign.platform.access.AccessPlan;
 import health.countersign.platform.access.AccessRights;
@@ -46,7 +48,6 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,9 +175,7 @@ class AccessIT {
             assertThat(compression(admin, answers)).isEqualTo("producer");
 
             await(Topics.create(brokers.vertx(), brokers.settings(KafkaCluster.OPERATOR), ThreeBrokers.LANES));
-            Awaitility.await()
-                    .atMost(ThreeBrokers.SOON)
-                    .until(() -> compression(admin, answers).equals("uncompressed"));
+            until(() -> compression(admin, answers).equals("uncompressed"));
         }
     }
 
@@ -185,7 +184,7 @@ class AccessIT {
         var member = brokers.settings(north(Part.MEMBER));
         var operator = brokers.settings(KafkaCluster.OPERATOR);
         EventLog log = EventLog.open(brokers.vertx(), member, new SimpleMeterRegistry());
-        Awaitility.await().atMost(ThreeBrokers.SOON).until(() -> await(log.usable(Topic.KEYS)));
+        until(() -> await(log.usable(Topic.KEYS)));
         ResourcePatternFilter keys =
                 new ResourcePatternFilter(ResourceType.TOPIC, Topic.KEYS.wire(), PatternType.LITERAL);
         try (Admin admin = Admin.create(brokers.cluster().properties(KafkaCluster.OPERATOR))) {
@@ -193,12 +192,12 @@ class AccessIT {
                     .all()
                     .get();
 
-            Awaitility.await().atMost(ThreeBrokers.SOON).until(() -> !await(log.usable(Topic.KEYS)));
+            until(() -> !await(log.usable(Topic.KEYS)));
             await(Topics.create(brokers.vertx(), member, ThreeBrokers.LANES));
         } finally {
             await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokers.PLAN, Set.of()));
         }
-        Awaitility.await().atMost(ThreeBrokers.SOON).until(() -> await(log.usable(Topic.KEYS)));
+        until(() -> await(log.usable(Topic.KEYS)));
         await(log.close());
     }
 
@@ -268,8 +267,7 @@ class AccessIT {
             assertRefused(() -> producer.send(record).get());
 
             await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokers.PLAN, Set.of(south.name())));
-            Awaitility.await()
-                    .atMost(ThreeBrokers.SOON)
+            await().atMost(ThreeBrokers.SOON)
                     .ignoreExceptions()
                     .until(() -> producer.send(record).get().hasOffset());
         }

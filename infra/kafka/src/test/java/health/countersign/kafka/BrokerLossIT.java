@@ -1,9 +1,9 @@
 package health.countersign.kafka;
 
-import static health.countersign.kafka.ThreeBrokers.await;
 import static health.countersign.kafka.ThreeBrokers.north;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -113,7 +113,7 @@ class BrokerLossIT {
     private void awaitMore() {
         int appends = appended.size() + MORE_APPENDED;
         int numbers = transacted.size() + MORE_TRANSACTED;
-        await().atMost(ThreeBrokers.SOON).until(() -> appended.size() >= appends && transacted.size() >= numbers);
+        until(() -> appended.size() >= appends && transacted.size() >= numbers);
     }
 
     /** What a member does, but as fast as it can: what fails is appended again, under its own number. */

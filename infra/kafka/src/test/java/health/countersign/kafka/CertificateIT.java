@@ -1,9 +1,10 @@
 package health.countersign.kafka;
 
-import static health.countersign.kafka.ThreeBrokers.await;
 import static health.countersign.kafka.ThreeBrokers.failure;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.Ticked;
@@ -52,16 +53,14 @@ class CertificateIT {
         try (Said said = new Said()) {
             assertThat(failure(append(log))).hasRootCauseInstanceOf(Exception.class);
 
-            await().atMost(ThreeBrokers.SOON)
-                    .untilAsserted(() -> assertThat(failure(log.available()))
-                            .hasMessageContaining("our certificate CN=clinic,OU=member expired at " + expired)
-                            .hasMessageContaining("replace it in")
-                            .hasMessageContaining("clinic.member.pem"));
+            eventually(() -> assertThat(failure(log.available()))
+                    .hasMessageContaining("our certificate CN=clinic,OU=member expired at " + expired)
+                    .hasMessageContaining("replace it in")
+                    .hasMessageContaining("clinic.member.pem"));
             assertThat(said.sentences()).anyMatch(sentence -> sentence.contains("expired at " + expired));
 
             authority.issue(CLINIC, Duration.ofDays(1));
-            await().atMost(ThreeBrokers.SOON)
-                    .untilAsserted(() -> assertThat(failure(append(log))).isNull());
+            eventually(() -> assertThat(failure(append(log))).isNull());
             assertThat(failure(log.available())).isNull();
         } finally {
             await(log.close());
@@ -81,14 +80,14 @@ class CertificateIT {
                 heard.addAndGet(poll.records().size());
                 return Future.succeededFuture();
             }));
-            await().atMost(ThreeBrokers.SOON).until(() -> failure(log.available()) != null);
+            until(() -> failure(log.available()) != null);
 
             authority.issue(south, Duration.ofDays(1));
             EventLog other = EventLog.open(brokers.vertx(), brokers.settings(CLINIC), new SimpleMeterRegistry());
             await(append(other));
             await(other.close());
 
-            await().atMost(ThreeBrokers.SOON).until(() -> heard.get() > 0);
+            until(() -> heard.get() > 0);
             await(consumer.close());
         } finally {
             await(log.close());
@@ -107,15 +106,13 @@ class CertificateIT {
                     () -> ServicesIT.topology(new Members(ThreeBrokers.LANES)),
                     Settings.of(StreamsSettings.class, Map.of("directory", directory.toString())),
                     settings));
-            await().atMost(ThreeBrokers.SOON)
-                    .until(() -> said.sentences().stream()
-                            .anyMatch(
-                                    sentence -> sentence.contains("our certificate CN=insurer,OU=validator expired")));
+            until(() -> said.sentences().stream()
+                    .anyMatch(sentence -> sentence.contains("our certificate CN=insurer,OU=validator expired")));
             assertThat(failure(lanes.running())).isNotNull();
 
             authority.issue(validator, Duration.ofDays(1));
 
-            await().atMost(ThreeBrokers.SOON).until(() -> failure(lanes.running()) == null);
+            until(() -> failure(lanes.running()) == null);
             await(lanes.close());
         }
     }

@@ -1,7 +1,8 @@
 package health.countersign.kafka;
 
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.processes.LongCampaign;
 import java.nio.file.Path;
@@ -30,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 class HangingTransactionIT {
     private static final String HANGING = "hanging";
     private static final String BUSY = "busy";
-    private static final Duration SOON = Duration.ofMinutes(3);
 
     private KafkaCluster cluster;
 
@@ -55,9 +55,7 @@ class HangingTransactionIT {
         assertThat(read()).isEmpty();
 
         try (HangingTransactions transactions = new HangingTransactions(properties())) {
-            await().atMost(SOON)
-                    .until(() ->
-                            !transactions.find(List.of(HANGING), Duration.ZERO).isEmpty());
+            until(() -> !transactions.find(List.of(HANGING), Duration.ZERO).isEmpty());
             var hanging = transactions.find(List.of(HANGING), Duration.ZERO);
             assertThat(hanging)
                     .singleElement()
@@ -65,7 +63,7 @@ class HangingTransactionIT {
 
             transactions.abort(hanging.get(0));
 
-            await().atMost(SOON).untilAsserted(() -> assertThat(read()).containsExactly("after"));
+            eventually(() -> assertThat(read()).containsExactly("after"));
             assertThat(transactions.find(List.of(HANGING), Duration.ZERO)).isEmpty();
         }
     }

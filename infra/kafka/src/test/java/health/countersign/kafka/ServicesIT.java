@@ -1,8 +1,8 @@
 package health.countersign.kafka;
 
-import static health.countersign.kafka.ThreeBrokers.await;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -28,7 +28,6 @@ import health.countersign.validator.Members;
 import health.countersign.validator.stream.LaneBoard;
 import health.countersign.validator.stream.LanePace;
 import health.countersign.validator.stream.LaneStreams;
-import health.countersign.validator.stream.LaneTopology;
 import health.countersign.validator.stream.StreamsSettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
@@ -78,8 +77,7 @@ class ServicesIT {
 
         Proposal opening = submit(north);
 
-        await().atMost(ThreeBrokers.SOON)
-                .until(() -> told.stream().anyMatch(event -> event instanceof TransactionAssembled));
+        until(() -> told.stream().anyMatch(event -> event instanceof TransactionAssembled));
         assertThat(told)
                 .anyMatch(event -> event instanceof ProposalEndorsed endorsed
                         && endorsed.subject().change().equals(opening.id()))
@@ -87,11 +85,7 @@ class ServicesIT {
     }
 
     static Topology topology(Members members) {
-        return LaneTopology.of(
-                members.consortium(),
-                Members.ED25519,
-                Settings.of(LanePace.class, Map.of()),
-                new LaneBoard(new SimpleMeterRegistry()));
+        return members.topology(Settings.of(LanePace.class, Map.of()), new LaneBoard(new SimpleMeterRegistry()));
     }
 
     private void startValidator(ThreeBrokers brokers) {

@@ -1,5 +1,7 @@
 package health.countersign.kafka;
 
+import static health.countersign.processes.Eventually.await;
+
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.Ticked;
 import health.countersign.platform.access.AccessPlan;
@@ -21,9 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -123,17 +122,6 @@ final class ThreeBrokers implements ParameterResolver, AutoCloseable {
     /** A record that says as little as one can. */
     static byte[] record(int lane) {
         return EventCodec.encode(List.<Event>of(new Ticked(lane)));
-    }
-
-    static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage().toCompletableFuture().get(120, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            throw new AssertionError(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError(e);
-        }
     }
 
     /** Why a future failed. */

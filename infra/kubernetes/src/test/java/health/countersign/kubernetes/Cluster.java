@@ -1,10 +1,12 @@
 package health.countersign.kubernetes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+
 import health.countersign.processes.Programs;
 import health.countersign.processes.RealPart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.awaitility.Awaitility;
 
 /** A namespace of its own in the cluster that KUBECONFIG names, by the programs that an operator uses. */
 record Cluster(String namespace) {
@@ -28,7 +29,7 @@ record Cluster(String namespace) {
     static Cluster require() {
         Optional<Path> named = Optional.ofNullable(System.getenv("KUBECONFIG")).map(Path::of);
         if (RealPart.areRequired()) {
-            named.ifPresent(file -> Awaitility.await().atMost(RAISED).until(() -> Files.exists(file)));
+            named.ifPresent(file -> await().atMost(RAISED).until(() -> Files.exists(file)));
         }
         RealPart.require(
                 named.filter(Files::isReadable).isPresent()
@@ -81,7 +82,7 @@ record Cluster(String namespace) {
                     .redirectErrorStream(true)
                     .redirectInput(in.toFile())
                     .start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
             Files.delete(in);
             if (process.waitFor() != 0) {
                 throw new IllegalStateException(String.join(" ", command) + "\n" + output);

@@ -1,5 +1,6 @@
 package health.countersign.kubernetes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.CountersignMain;
@@ -9,7 +10,6 @@ import health.countersign.processes.JavaProgram;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -131,7 +131,7 @@ final class Installation {
                                 agreement.toString())))
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(init.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String said = new String(init.getInputStream().readAllBytes(), UTF_8);
         assertThat(init.waitFor()).as(said).isZero();
         // The chart writes the settings. These name ports of this machine, which commands would ask.
         try (Stream<Path> all = Files.walk(files.organizations())) {
@@ -165,7 +165,7 @@ final class Installation {
 
     private static String resource(String name) throws IOException {
         try (var stream = found(name).openStream()) {
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+            return new String(stream.readAllBytes(), UTF_8);
         }
     }
 

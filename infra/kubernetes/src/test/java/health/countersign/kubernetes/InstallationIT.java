@@ -4,6 +4,8 @@ import static health.countersign.kubernetes.Installation.HOSPITAL;
 import static health.countersign.kubernetes.Installation.INSURER;
 import static health.countersign.kubernetes.Installation.OFFICE;
 import static health.countersign.kubernetes.Installation.RELEASE;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.attack.FhirSamples;
@@ -32,7 +34,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -73,7 +74,7 @@ class InstallationIT {
                         OFFICE, gate.to(api(OFFICE)),
                         INSURER, gate.to(api(INSURER))),
                 tokens);
-        stream = done(EventStream.follow(
+        stream = await(EventStream.follow(
                 vertx,
                 new Subscription(List.of(gate.to(STREAM)), new JsonObject(), Subscription.NOW),
                 () -> Future.succeededFuture(tokens.of(INSURER)),
@@ -90,7 +91,7 @@ class InstallationIT {
             members.close();
             gate.close();
         }
-        done(vertx.close());
+        await(vertx.close());
         cluster.helm("uninstall", RELEASE, "--wait", "--cascade", "foreground", "--timeout", "10m");
         String left = cluster.kubectl(
                 "get",
@@ -131,9 +132,9 @@ class InstallationIT {
 
     @Test
     void aChangeOfOneOrganizationIsSeenOnTheWebsocketOfAnother() throws Exception {
-        Accepted taken = done(traffic().open());
+        Accepted taken = await(traffic().open());
 
-        assertThat(done(outcomes.of(taken.change())).isCommitted()).isTrue();
+        assertThat(await(outcomes.of(taken.change())).isCommitted()).isTrue();
         assertHaveCard(taken);
     }
 
@@ -157,7 +158,7 @@ class InstallationIT {
         agree(rekeyed, fingerprint, List.of(OFFICE, INSURER), 3);
         awaitMore(traffic);
 
-        for (Accepted change : done(traffic.stop())) {
+        for (Accepted change : await(traffic.stop())) {
             assertCommittedAtLast(change.change());
         }
         assertAClaimIsCommitted();
@@ -166,16 +167,11 @@ class InstallationIT {
 
     /** A card that was opened for the old keys is outdated, and its author proposes it again. */
     private void assertCommittedAtLast(String change) throws Exception {
-        Outcomes.Outcome outcome = done(outcomes.of(change));
+        Outcomes.Outcome outcome = await(outcomes.of(change));
         if (!outcome.isCommitted()) {
             assertThat(outcome.code()).as(outcomes.refusals(change).toString()).isEqualTo("consortium-changed");
-            assertCommittedAtLast(Awaitility.await()
-                    .atMost(PATIENCE)
-                    .until(
-                            () -> done(members.proposal(HOSPITAL, change))
-                                    .json()
-                                    .getString("replacedBy"),
-                            Objects::nonNull));
+            assertCommittedAtLast(until(
+                    () -> await(members.proposal(HOSPITAL, change)).json().getString("replacedBy"), Objects::nonNull));
         }
     }
 
@@ -189,7 +185,7 @@ class InstallationIT {
         RestClient notification =
                 RestClient.of(vertx, gate.to(STREAM), () -> Future.succeededFuture(tokens.of(INSURER)));
         Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-            JsonObject consortium = done(notification.get("/v1/consortium")).json();
+            JsonObject consortium = await(notification.get("/v1/consortium")).json();
             assertThat(consortium.getLong("version")).isEqualTo(version);
             assertThat(consortium.getJsonArray("lanesEntered")).containsExactly(0, 1);
         });
@@ -214,21 +210,21 @@ class InstallationIT {
     private void assertAClaimIsCommitted() throws Exception {
         String patient = UUID.randomUUID().toString();
         String visit = UUID.randomUUID().toString();
-        Accepted opened = done(traffic().open(patient));
-        assertThat(done(outcomes.of(opened.change())).isCommitted()).isTrue();
+        Accepted opened = await(traffic().open(patient));
+        assertThat(await(outcomes.of(opened.change())).isCommitted()).isTrue();
 
         Accepted cared = submit(HOSPITAL, opened.card(), FhirSamples.encounter(visit, patient));
-        assertThat(done(outcomes.of(cared.change())).isCommitted()).isTrue();
+        assertThat(await(outcomes.of(cared.change())).isCommitted()).isTrue();
         byte[] claim = FhirSamples.claim(UUID.randomUUID().toString(), patient, visit);
         Accepted billed = submit(OFFICE, opened.card(), claim);
 
-        assertThat(done(outcomes.of(billed.change())).isCommitted()).isTrue();
+        assertThat(await(outcomes.of(billed.change())).isCommitted()).isTrue();
     }
 
     private Accepted submit(OrganizationId author, String card, byte[] resource) throws Exception {
         Change change = Change.of("visit").entry(resource);
         String key = UUID.randomUUID().toString();
-        Response reply = done(new Retrying(vertx, PATIENCE.toNanos())
+        Response reply = await(new Retrying(vertx, PATIENCE.toNanos())
                 .sendUntilThere(() -> members.submit(author, card, change, key)));
         assertThat(reply.isSuccess()).as(reply.problem().toString()).isTrue();
         return Accepted.of(reply);
@@ -244,7 +240,7 @@ class InstallationIT {
         cluster.helm("rollback", RELEASE, "--wait", "--timeout", "10m");
         awaitMore(traffic);
 
-        assertAllCommitted(done(traffic.stop()));
+        assertAllCommitted(await(traffic.stop()));
         assertThat(cluster.helm("get", "values", RELEASE)).doesNotContain("debug");
     }
 
@@ -263,7 +259,7 @@ class InstallationIT {
             }
         }
 
-        assertAllCommitted(done(traffic.stop()));
+        assertAllCommitted(await(traffic.stop()));
     }
 
     /** Whether the gate, whose namespace may call APIs and nothing else, can connect. */
@@ -299,13 +295,13 @@ class InstallationIT {
 
     private static void awaitMore(Traffic traffic) {
         int before = traffic.accepted().size();
-        Awaitility.await().atMost(PATIENCE).until(() -> traffic.accepted().size() >= before + SOME);
+        until(() -> traffic.accepted().size() >= before + SOME);
     }
 
     private void assertAllCommitted(List<Accepted> changes) throws Exception {
         assertThat(changes).hasSizeGreaterThan(SOME);
         for (Accepted change : changes) {
-            assertThat(done(outcomes.of(change.change())).step())
+            assertThat(await(outcomes.of(change.change())).step())
                     .as(change.toString())
                     .isEqualTo("committed");
         }
@@ -316,7 +312,7 @@ class InstallationIT {
     /** Everybody has it, who may read whose card it is. */
     private void assertHaveCard(Accepted change) throws Exception {
         for (OrganizationId reader : List.of(HOSPITAL, OFFICE, INSURER)) {
-            Response card = done(
+            Response card = await(
                     new Retrying(vertx, PATIENCE.toNanos()).sendUntilThere(() -> members.card(reader, change.card())));
             assertThat(card.status()).as(reader + ": " + card.problem()).isEqualTo(200);
         }
@@ -324,9 +320,5 @@ class InstallationIT {
 
     private static String api(OrganizationId organization) {
         return "%s-%s:8080".formatted(RELEASE, organization);
-    }
-
-    private static <T> T done(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(PATIENCE.toMinutes(), TimeUnit.MINUTES);
     }
 }

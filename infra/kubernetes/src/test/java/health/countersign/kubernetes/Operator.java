@@ -1,6 +1,7 @@
 package health.countersign.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.CountersignMain;
 import health.countersign.app.consortium.ConsortiumFiles;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import picocli.CommandLine;
 
 /** What the operator of an organization does for an amendment, as the chart's README says. */
@@ -50,8 +50,7 @@ record Operator(Cluster cluster, ConsortiumFiles files, OrganizationId organizat
                     .orElseThrow();
             replace(organization + "-tokens", folder.resolve("tokens.key").toString(), "tokens.key.next=" + next);
         }
-        Awaitility.await()
-                .atMost(PATIENCE)
+        await().atMost(PATIENCE)
                 .pollInterval(Duration.ofSeconds(2))
                 .untilAsserted(() -> assertThat(cluster.kubectl(
                                 "exec", pod, "--", "ls", PodFolder.PLACE + "keys/", PodFolder.PLACE + "outbound/"))

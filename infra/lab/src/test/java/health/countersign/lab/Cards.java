@@ -1,27 +1,25 @@
 package health.countersign.lab;
 
+import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** What stands on cards, as an organization that reads all of them tells it. */
 record Cards(Shell shell, List<String> ids) {
     static final OrganizationId READER = new OrganizationId("hospital-a");
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /** The cards hold exactly what a story says, and no digit in any answer is another than was sent. */
     void assertHold(Story story) {
         List<String> expected = story.all("card").stream().sorted().toList();
         if (!expected.isEmpty()) {
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(entries()).isEqualTo(expected));
+            eventually(() -> assertThat(entries()).isEqualTo(expected));
         }
         if (!story.all("holds").isEmpty()) {
             assertSay(story.all("holds"));

@@ -1,17 +1,16 @@
 package health.countersign.lab;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.ConsortiumClients;
-import health.countersign.app.console.Exit;
+import health.countersign.app.command.Said;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.Scopes;
 import health.countersign.app.demo.Visit;
 import health.countersign.app.laptop.Laptop;
-import health.countersign.app.laptop.LaptopPorts;
-import health.countersign.app.laptop.LaptopSettings;
 import health.countersign.app.leak.CanaryBundle;
 import health.countersign.app.leak.ReadRights;
 import health.countersign.app.leak.Scan;
@@ -20,13 +19,9 @@ import health.countersign.app.verify.LedgerAudit;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
-import health.countersign.member.keys.Agreement;
 import health.countersign.processes.BrowserModules;
 import health.countersign.processes.LongCampaign;
 import io.vertx.core.json.JsonObject;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,10 +31,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** The demo with one patient whose every text is a canary: through everything, then scanned, then built anew. */
 @LongCampaign
@@ -59,7 +53,7 @@ class DemoIT {
         String said = demo(bundle, files);
 
         assertThat(said).contains("committed          " + bundle.entries(), "10 of 10 refused or flagged");
-        assertThat(scan.find(said.getBytes(StandardCharsets.UTF_8))).isEmpty();
+        assertThat(scan.find(said.getBytes(UTF_8))).isEmpty();
         assertThat(scan.files(directory.resolve("data").resolve("organizations")))
                 .isNotEmpty();
         for (Path shared : List.of(
@@ -69,7 +63,7 @@ class DemoIT {
                     .isEmpty();
         }
         Map<String, JsonObject> before;
-        try (Laptop laptop = start(files);
+        try (Laptop laptop = Usual.laptop(files);
                 Visit visit = new Visit(files)) {
             before = cards(visit.clients());
             assertThat(before).isNotEmpty();
@@ -79,8 +73,8 @@ class DemoIT {
             assertThat(SharedBytes.inTopics(scan, laptop.addresses().kafka())).isEmpty();
             assertThat(SharedBytes.onLedger(scan, visit.clients().ledger())).isEmpty();
         }
-        delete(files.view(HOSPITAL));
-        try (Laptop laptop = start(files);
+        PathUtils.deleteDirectory(files.view(HOSPITAL));
+        try (Laptop laptop = Usual.laptop(files);
                 Visit visit = new Visit(files)) {
             assertThat(laptop.addresses().services()).containsKey(HOSPITAL);
             // A read model made anew has the ledger at once; contents come with the log, and until then it says so.
@@ -93,21 +87,15 @@ class DemoIT {
     private String demo(CanaryBundle bundle, ConsortiumFiles files) throws Exception {
         Path input = Files.createDirectory(directory.resolve("input"));
         Files.write(input.resolve("patient.json"), bundle.json());
-        StringWriter said = new StringWriter();
-        CommandLine line = LabMain.commandLine();
-        line.setOut(new PrintWriter(said));
-        line.setErr(new PrintWriter(said));
-
-        int exit = line.execute(
-                "demo", "--input", input.toString(), "--dir", files.directory().toString());
-
-        assertThat(exit).as(said.toString()).isEqualTo(Exit.OK);
-        return said.toString();
-    }
-
-    private static Laptop start(ConsortiumFiles files) {
-        return Laptop.start(
-                new LaptopSettings(files, LaptopPorts.free(), Agreement.laptop()), (part, milliseconds) -> {});
+        return Said.by(
+                        LabMain.commandLine(),
+                        "demo",
+                        "--input",
+                        input.toString(),
+                        "--dir",
+                        files.directory().toString())
+                .ok()
+                .text();
     }
 
     /** What the attacks left on the ledger and counts for nothing. */
@@ -144,13 +132,5 @@ class DemoIT {
         Response reply = clients.members().of(HOSPITAL).get(path).await();
         assertThat(reply.isSuccess()).as(reply.problem().toString()).isTrue();
         return new JsonObject(reply.body().toString().replaceAll("\"at\":\\d+", "\"at\":0"));
-    }
-
-    private static void delete(Path directory) throws Exception {
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path each : all.sorted(java.util.Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        }
     }
 }

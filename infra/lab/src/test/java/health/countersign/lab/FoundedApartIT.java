@@ -1,42 +1,33 @@
 package health.countersign.lab;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import health.countersign.app.CountersignMain;
 import health.countersign.app.cluster.ProgramProcess;
 import health.countersign.app.cluster.ProgramProcess.Program;
+import health.countersign.app.command.Said;
 import health.countersign.app.console.LogFile;
 import health.countersign.domain.OrganizationId;
-import health.countersign.lab.Shell.Said;
 import health.countersign.lab.run.AnyProgram;
 import health.countersign.platform.auth.LocalIssuer;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.processes.FreePorts;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The steps of docs/founding.md, by two organizations whose programs are processes of their own. */
 class FoundedApartIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
 
     private final List<Integer> free = FreePorts.take(5);
     private final Map<String, Integer> ports = Map.of("lab", free.get(0), "ward", free.get(1));
@@ -67,8 +58,7 @@ class FoundedApartIT {
         Said submitted = succeed("submit @patient.json --dir @ward --as ward --wait 240");
 
         assertThat(submitted.text()).contains("committed", "approved by lab");
-        await().atMost(PATIENCE)
-                .until(() -> run("card --patient Example --dir @lab --as lab").exit() == 0);
+        until(() -> Said.at(root, "card --patient Example --dir @lab --as lab").exit() == 0);
         assertThat(whoReadAtTheLab(patient, submitted.card())).contains("\"organization\":\"lab\"");
         succeed("verify --consortium @lab/consortium.json --ledger " + ledger);
     }
@@ -118,35 +108,12 @@ class FoundedApartIT {
         String token = LocalIssuer.at(root.resolve("ward/issuer/issuer.key"), "countersign-laptop", WallClock.system())
                 .issueToPatient("ward", new OrganizationId("ward"), patient);
         URI reads = URI.create("http://127.0.0.1:%d/v1/cards/%s/reads/lab".formatted(ports.get("ward"), card));
-        HttpResponse<String> answer = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .build()
-                .send(
-                        HttpRequest.newBuilder(reads)
-                                .header("Authorization", "Bearer " + token)
-                                .build(),
-                        BodyHandlers.ofString());
+        HttpResponse<String> answer = Usual.send(Usual.request(reads, token));
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         return answer.body();
     }
 
     private Said succeed(String command) {
-        Said said = run(command);
-        assertThat(said.exit()).as("%s: %s", command, said.text()).isZero();
-        return said;
-    }
-
-    /** A word that begins with {@code @} is a path in this test's directory. */
-    private Said run(String command) {
-        StringWriter said = new StringWriter();
-        int exit = CountersignMain.commandLine()
-                .setOut(new PrintWriter(said))
-                .setErr(new PrintWriter(said))
-                .execute(Stream.of(command.split(" "))
-                        .map(word -> word.startsWith("@")
-                                ? root.resolve(word.substring(1)).toString()
-                                : word)
-                        .toArray(String[]::new));
-        return new Said(exit, said.toString());
+        return Said.at(root, command).ok();
     }
 }

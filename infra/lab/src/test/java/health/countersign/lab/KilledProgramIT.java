@@ -1,7 +1,7 @@
 package health.countersign.lab;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.attack.FhirSamples;
@@ -23,7 +23,6 @@ import health.countersign.processes.LongCampaign;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 @LongCampaign
 class KilledProgramIT {
     private static final OrganizationId AUTHOR = new OrganizationId("hospital-a");
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final int CARDS = 4;
     private static final int CHANGES_PER_CARD = 20;
     private static final int COMMITTED_BEFORE = 20;
@@ -65,10 +63,9 @@ class KilledProgramIT {
             EventStream stream = follow(files, visit, "start", before);
             killedCard = openAndCommit(visit.clients());
             // The stream may tell of a commit before this organization's read model has it.
-            cardBefore = await().atMost(PATIENCE)
-                    .until(() -> card(visit.clients(), killedCard), card -> !card.contains("\"unconfirmed\":[{"));
+            cardBefore = until(() -> card(visit.clients(), killedCard), card -> !card.contains("\"unconfirmed\":[{"));
             IntStream.range(0, CARDS).forEach(card -> load(visit.clients()));
-            await().atMost(PATIENCE).until(() -> before.committed().size() >= COMMITTED_BEFORE);
+            until(() -> before.committed().size() >= COMMITTED_BEFORE);
             stream.close();
             program.kill();
         }
@@ -79,15 +76,16 @@ class KilledProgramIT {
                 Visit visit = new Visit(files)) {
             EventStream stream = follow(files, visit, before.cursor(), after);
             assertThat(program.isAlive()).isTrue();
-            await().atMost(PATIENCE).until(() -> allCommitted(visit.clients(), taken));
-            await().atMost(PATIENCE).until(() -> after.and(before).containsAll(taken.keySet()));
+            until(() -> allCommitted(visit.clients(), taken));
+            until(() -> after.and(before).containsAll(taken.keySet()));
 
             assertThat(card(visit.clients(), killedCard)).isEqualTo(cardBefore);
             assertThat(after.committed()).doesNotContainAnyElementsOf(before.committed());
             assertThat(after.and(before)).doesNotHaveDuplicates();
             LedgerReport ledger = audit(visit.clients());
             assertThat(ledger.stands()).isTrue();
-            assertThat(ledger.changes()).isGreaterThanOrEqualTo(taken.size());
+            assertThat(ledger.lanes().stream().mapToLong(lane -> lane.changes()).sum())
+                    .isGreaterThanOrEqualTo(taken.size());
             assertThat(commitsOnceMore(visit.clients(), killedCard)).isTrue();
             stream.close();
         }

@@ -1,18 +1,19 @@
 package health.countersign.lab;
 
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import health.countersign.processes.Programs;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,10 @@ class LauncherTest {
         tools = Files.createDirectory(directory.resolve("tools"));
         for (String tool :
                 List.of("bash", "dirname", "gzip", "locale", "mktemp", "mv", "nice", "readlink", "rm", "sed")) {
-            program(tools.resolve(tool), "#!/bin/sh\nexec %s \"$@\"\n".formatted(found(tool)));
+            program(
+                    tools.resolve(tool),
+                    "#!/bin/sh\nexec %s \"$@\"\n"
+                            .formatted(Programs.onPath(tool).orElseThrow()));
         }
     }
 
@@ -109,10 +113,10 @@ class LauncherTest {
         assertThat(run(launcher, Map.of(), "demo").exit()).isZero();
         assertThat(ready).doesNotExist();
         assertThat(run(launcher, Map.of(), "up").exit()).isZero();
-        await().untilAsserted(() -> assertThat(ready).exists());
+        eventually(() -> assertThat(ready).exists());
 
         assertThat(run(launcher, Map.of(), "demo").lines()).contains("-XX:SharedArchiveFile=" + ready);
-        await().untilAsserted(() -> assertThat(home).isDirectoryNotContaining("glob:**/classes.*"));
+        eventually(() -> assertThat(home).isDirectoryNotContaining("glob:**/classes.*"));
     }
 
     @Test
@@ -125,26 +129,18 @@ class LauncherTest {
         Path begun = directory.resolve("turn.begun");
 
         run(launcher, Map.of(), "up");
-        await().until(() -> Files.exists(begun));
+        until(() -> Files.exists(begun));
         run(launcher, Map.of(), "up");
         Files.writeString(turn, "go on\n");
 
-        await().untilAsserted(() -> assertThat(home.resolve("classes-17.jsa")).exists());
+        eventually(() -> assertThat(home.resolve("classes-17.jsa")).exists());
         assertThat(begun).hasContent("\n");
     }
 
     private void listClasses() throws IOException {
         try (OutputStream list = new GZIPOutputStream(Files.newOutputStream(home.resolve("lib/classes.gz")))) {
-            list.write("java/lang/Object\n".getBytes(StandardCharsets.UTF_8));
+            list.write("java/lang/Object\n".getBytes(UTF_8));
         }
-    }
-
-    private static Path found(String tool) {
-        return Stream.of(System.getenv("PATH").split(":"))
-                .map(folder -> Path.of(folder, tool))
-                .filter(Files::isExecutable)
-                .findFirst()
-                .orElseThrow();
     }
 
     private static Path java(Path folder, String version) throws IOException {
@@ -177,7 +173,7 @@ class LauncherTest {
         builder.environment().put("PATH", tools.toString());
         builder.environment().putAll(variables);
         Process process = builder.start();
-        List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+        List<String> lines = new String(process.getInputStream().readAllBytes(), UTF_8)
                 .lines()
                 .toList();
         return new Ended(process.waitFor(), lines);

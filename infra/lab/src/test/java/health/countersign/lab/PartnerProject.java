@@ -3,6 +3,7 @@ package health.countersign.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.client.CountersignClient;
+import health.countersign.processes.Programs;
 import health.countersign.processes.RealPart;
 import java.io.File;
 import java.io.IOException;
@@ -11,11 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A Maven project of somebody else, made of what the client's README says. Its own local repository holds the client as
@@ -97,8 +96,7 @@ record PartnerProject(Path directory) {
     }
 
     private void compile() throws IOException, InterruptedException {
-        RealPart.require(
-                onPath("mvn") ? Optional.empty() : Optional.of("the client in a project of its own needs Maven: mvn"));
+        RealPart.require(() -> Programs.require("mvn", "apt-get install maven"));
         Path builds = Path.of(System.getProperty(
                 "localRepository",
                 Path.of(System.getProperty("user.home"), ".m2/repository").toString()));
@@ -112,11 +110,6 @@ record PartnerProject(Path directory) {
                 plugin("maven-compiler-plugin") + ":compile",
                 plugin("maven-dependency-plugin") + ":build-classpath",
                 "-Dmdep.outputFile=classpath"));
-    }
-
-    private static boolean onPath(String program) {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     }
 
     /** In the version that this build has used, and so has at hand. */

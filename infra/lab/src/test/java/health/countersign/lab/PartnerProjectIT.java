@@ -8,10 +8,7 @@ import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.Scopes;
 import health.countersign.app.laptop.Laptop;
-import health.countersign.app.laptop.LaptopPorts;
-import health.countersign.app.laptop.LaptopSettings;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.keys.Agreement;
 import health.countersign.processes.LongCampaign;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -30,9 +27,8 @@ class PartnerProjectIT {
         LogFile.quiet(false);
         PartnerProject partner = PartnerProject.build(directory.resolve("partner"));
         ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
-        LaptopSettings settings = new LaptopSettings(files, LaptopPorts.free(), Agreement.laptop());
 
-        try (Laptop laptop = Laptop.start(settings, (part, time) -> {})) {
+        try (Laptop laptop = Usual.laptop(files)) {
             Addresses addresses = laptop.addresses();
             String said = partner.run(
                     addresses.services().get(HOSPITAL).toString(),

@@ -1,8 +1,9 @@
 package health.countersign.lab;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.CountersignMain;
+import health.countersign.app.command.Said;
 import health.countersign.app.console.Exit;
 import health.countersign.app.console.LogFile;
 import health.countersign.app.proof.IndependentVerifier;
@@ -22,11 +23,10 @@ import health.countersign.processes.RealPart;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.awaitility.Awaitility;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +58,7 @@ class ProvenPackIT {
         Path pack = directory.resolve("proven.zip");
         assertThat(export(network, file, pack)).isEqualTo(Exit.OK);
         network.kill();
-        delete(directory.resolve("ledger"));
+        PathUtils.deleteDirectory(directory.resolve("ledger"));
 
         Answer ours = OurVerifier.judge(pack, file);
 
@@ -97,25 +97,12 @@ class ProvenPackIT {
         }
     }
 
-    private static void delete(Path ledger) {
-        Vertx vertx = Vertx.vertx();
-        try {
-            vertx.fileSystem().deleteRecursive(ledger.toString()).await();
-        } finally {
-            vertx.close().await();
-        }
-        assertThat(ledger).doesNotExist();
-    }
-
     private static void awaitCommitted(BigchainDbLedger ledger, Transaction tx) {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> ledger.find(tx.id()).await().isPresent());
+        until(() -> ledger.find(tx.id()).await().isPresent());
     }
 
     private static int export(BigchainDbNetwork network, Path consortium, Path pack) {
-        return CountersignMain.commandLine()
-                .execute(
+        return Said.by(
                         "export",
                         "--consortium",
                         consortium.toString(),
@@ -124,6 +111,7 @@ class ProvenPackIT {
                         "--tendermint",
                         network.node(1).rpc().toString(),
                         "--out",
-                        pack.toString());
+                        pack.toString())
+                .exit();
     }
 }

@@ -5,39 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
-import health.countersign.app.CountersignMain;
-import health.countersign.app.console.Exit;
+import health.countersign.app.command.Said;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.demo.Visit;
 import health.countersign.app.laptop.Laptop;
-import health.countersign.app.laptop.LaptopPorts;
-import health.countersign.app.laptop.LaptopSettings;
 import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.keys.Agreement;
 import health.countersign.platform.http.Chromium;
 import health.countersign.processes.LongCampaign;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** After the demo, people ask the page what they want to know, each signed in as who asks it. */
 @LongCampaign
 class RecordQuestionsIT {
-    private static final double PATIENCE = Duration.ofMinutes(1).toMillis();
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
     private static final OrganizationId INSURER = new OrganizationId("insurer");
     private static final String PATIENT = "Cremin516";
@@ -45,41 +34,33 @@ class RecordQuestionsIT {
     @TempDir
     private static Path directory;
 
+    @AutoClose
     private static Chromium chromium;
+
+    @AutoClose
     private static Laptop laptop;
+
+    @AutoClose
     private Page page;
 
     @BeforeAll
     static void runTheDemo() throws IOException {
         chromium = Chromium.start();
-        PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE);
+
         Path input = Files.createDirectory(directory.resolve("input"));
         try (InputStream patient = LabMain.class.getResourceAsStream("/patients/patient-6.json.gz")) {
             Files.copy(patient, input.resolve("patient.json.gz"));
         }
         ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
-        StringWriter said = new StringWriter();
-        CommandLine line = LabMain.commandLine();
-        line.setOut(new PrintWriter(said));
-        line.setErr(new PrintWriter(said));
-        int exit = line.execute(
-                "demo", "--input", input.toString(), "--dir", files.directory().toString());
-        assertThat(exit).as(said.toString()).isEqualTo(Exit.OK);
-        laptop = Laptop.start(
-                new LaptopSettings(files, LaptopPorts.free(), Agreement.laptop()), (part, milliseconds) -> {});
-    }
-
-    @AfterAll
-    static void stop() {
-        if (laptop != null) {
-            laptop.close();
-        }
-        chromium.close();
-    }
-
-    @AfterEach
-    void closePage() {
-        page.close();
+        Said.by(
+                        LabMain.commandLine(),
+                        "demo",
+                        "--input",
+                        input.toString(),
+                        "--dir",
+                        files.directory().toString())
+                .ok();
+        laptop = Usual.laptop(files);
     }
 
     @Test
@@ -145,17 +126,9 @@ class RecordQuestionsIT {
     }
 
     private static String token(String patient) {
-        StringWriter token = new StringWriter();
-        CountersignMain.commandLine()
-                .setOut(new PrintWriter(token))
-                .execute(
-                        "token",
-                        HOSPITAL.value(),
-                        "--patient",
-                        patient,
-                        "--dir",
-                        laptop.files().directory().toString());
-        return token.toString().strip();
+        return Said.in(laptop.files(), "token", HOSPITAL.value(), "--patient", patient)
+                .lines()
+                .get(0);
     }
 
     private void look(OrganizationId organization, String patient) {

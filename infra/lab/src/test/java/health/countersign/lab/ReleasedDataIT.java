@@ -1,33 +1,28 @@
 package health.countersign.lab;
 
+import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import health.countersign.app.CountersignMain;
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.client.Accepted;
 import health.countersign.app.client.Outcomes.Outcome;
-import health.countersign.app.console.Exit;
+import health.countersign.app.command.Said;
 import health.countersign.app.console.LogFile;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.demo.Visit;
 import health.countersign.app.laptop.Laptop;
-import health.countersign.app.laptop.LaptopPorts;
-import health.countersign.app.laptop.LaptopSettings;
 import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.keys.Agreement;
+import health.countersign.processes.Command;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -35,7 +30,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** The directory in which a released version ran a consortium of one machine, opened by this one. */
 class ReleasedDataIT {
@@ -58,8 +52,7 @@ class ReleasedDataIT {
         byte[] agreed = Files.readAllBytes(files.consortium());
         Path pack = directory.resolve("card.zip");
 
-        try (Laptop laptop = Laptop.start(
-                        new LaptopSettings(files, LaptopPorts.free(), Agreement.laptop()), (part, time) -> {});
+        try (Laptop laptop = Usual.laptop(files);
                 Visit visit = new Visit(files)) {
             assertThat(laptop.running().consortium().lanes()).hasSize(4);
             ConsortiumClients clients = visit.clients();
@@ -109,8 +102,7 @@ class ReleasedDataIT {
             "total":{"value":120.0,"currency":"EUR"}}
             """);
 
-        try (Laptop laptop =
-                Laptop.start(new LaptopSettings(files, LaptopPorts.free(), Agreement.laptop()), (part, time) -> {})) {
+        try (Laptop laptop = Usual.laptop(files)) {
             assertThat(laptop.addresses().services()).containsKey(HOSPITAL);
             assertThat(said(files, "submit", export.toString()))
                     .contains("  committed        0", "  already there    3")
@@ -147,8 +139,7 @@ class ReleasedDataIT {
                 : List.of(HOSPITAL, new OrganizationId("clinic"), new OrganizationId("insurer"));
         signers.forEach(
                 id -> said(files, "consortium", "agree", file, "--as", id.value(), "--fingerprint", fingerprint));
-        await().atMost(Duration.ofMinutes(2))
-                .untilAsserted(() -> assertThat(versions(files)).containsOnly(next));
+        eventually(() -> assertThat(versions(files)).containsOnly(next));
     }
 
     /** Of each lane, at the hospital. */
@@ -170,10 +161,7 @@ class ReleasedDataIT {
     private ConsortiumFiles unpacked(String name) throws IOException, InterruptedException {
         Optional<Path> archive = release(name);
         assumeTrue(archive.isPresent(), "no data of a released version to open: ../" + FOLDER + "/" + name);
-        Process tar = new ProcessBuilder("tar", "-xzf", archive.get().toString(), "-C", directory.toString())
-                .inheritIO()
-                .start();
-        assertThat(tar.waitFor()).isZero();
+        Command.run(directory, "tar", "-xzf", archive.get().toString());
         return new ConsortiumFiles(directory.resolve("data"));
     }
 
@@ -183,8 +171,7 @@ class ReleasedDataIT {
                 .sendUntilThere(() -> clients.members().card(organization, CARD))
                 .await();
         assertThat(card.isSuccess()).as(card.problem().toString()).isTrue();
-        return card.json().getJsonObject("sections").getJsonObject("medical").getJsonArray("entries").stream()
-                .map(JsonObject.class::cast)
+        return objects(card.json(), "/sections/medical/entries").stream()
                 .filter(entry -> entry.getString("id").equals("bp-1"))
                 .findFirst()
                 .orElseThrow();
@@ -192,10 +179,9 @@ class ReleasedDataIT {
 
     /** The same when the organization has applied this change. */
     private static JsonObject observationOf(ConsortiumClients clients, OrganizationId organization, String change) {
-        return await().atMost(Duration.ofMinutes(2))
-                .until(
-                        () -> observation(clients, organization),
-                        entry -> entry.getString("version").equals(change));
+        return until(
+                () -> observation(clients, organization),
+                entry -> entry.getString("version").equals(change));
     }
 
     /** The systolic blood pressures that FHIR clients find, also by a parameter that those versions did not have. */
@@ -248,16 +234,6 @@ class ReleasedDataIT {
 
     /** What a command says that must succeed. */
     private static List<String> said(ConsortiumFiles files, String... arguments) {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        CommandLine line = CountersignMain.commandLine();
-        line.setOut(new PrintWriter(out));
-        line.setErr(new PrintWriter(err));
-        List<String> all = new ArrayList<>(List.of(arguments));
-        all.addAll(List.of("--dir", files.directory().toString()));
-        assertThat(line.execute(all.toArray(String[]::new)))
-                .as(out.toString() + err)
-                .isEqualTo(Exit.OK);
-        return out.toString().lines().toList();
+        return Said.in(files, arguments).ok().lines();
     }
 }

@@ -2,10 +2,11 @@ package health.countersign.lab;
 
 import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import health.countersign.app.CountersignMain;
+import health.countersign.app.command.Said;
 import health.countersign.app.console.Exit;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.CanonicalJson;
@@ -25,11 +26,8 @@ import health.countersign.processes.LongCampaign;
 import health.countersign.validator.stream.StreamsSettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -47,13 +45,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** {@code topics create --rights} on a broker that asks for certificates, while one joins and one is expelled. */
 @LongCampaign
 class RightsIT {
     private static final OrganizationId HOSPICE = new OrganizationId("hospice");
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @TempDir
     private Path directory;
@@ -66,7 +62,7 @@ class RightsIT {
             .without(CLINIC)
             .sealing("3 of (role:medical, role:billing, role:insurance)")
             .agreed());
-    private final StringWriter said = new StringWriter();
+    private Said said;
     private KafkaCluster cluster;
     private Admin admin;
     private EventLog log;
@@ -142,7 +138,7 @@ class RightsIT {
         Amendment unsigned = third.amendment().signedBy(List.of());
 
         assertThat(run(saved(second.amendment(), unsigned))).isEqualTo(Exit.USAGE);
-        assertThat(said.toString()).contains("does not count after version 2");
+        assertThat(said.text()).contains("does not count after version 2");
         give(saved(second.amendment(), third.amendment()), third.epoch().members());
     }
 
@@ -155,16 +151,15 @@ class RightsIT {
 
     /** Runs the command, after which these have all their rights and nobody else has any; gives what it said. */
     private String give(Map<String, Object> more, List<OrganizationId> entitled, String... options) throws Exception {
-        assertThat(run(more, options)).as(said.toString()).isEqualTo(Exit.OK);
+        assertThat(run(more, options)).as(said.text()).isEqualTo(Exit.OK);
         Set<AclBinding> wanted = AccessPlan.of(
                         entitled.stream()
                                 .flatMap(id -> AccessPlan.ofOrganization(id.value()))
                                 .toList(),
                         StreamsSettings.APPLICATION)
                 .bindings();
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(Set.copyOf(rights())).isEqualTo(wanted));
-        return said.toString();
+        eventually(() -> assertThat(Set.copyOf(rights())).isEqualTo(wanted));
+        return said.text();
     }
 
     private int run(Map<String, Object> more, String... options) throws Exception {
@@ -178,12 +173,10 @@ class RightsIT {
                         "client",
                         cluster.clientSettings(KafkaCluster.OPERATOR)));
         Path file = Files.write(directory.resolve("operator.json"), CanonicalJson.bytes(settings));
-        said.getBuffer().setLength(0);
-        CommandLine line = CountersignMain.commandLine();
-        line.setOut(new PrintWriter(said));
-        line.setErr(new PrintWriter(said));
+
         Stream<String> command = Stream.of("topics", "create", "--rights", "--settings", file.toString());
-        return line.execute(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+        said = Said.by(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+        return said.exit();
     }
 
     private void append(Event... events) {
@@ -201,6 +194,6 @@ class RightsIT {
                         .collect(Collectors.toSet()))
                 .all()
                 .get();
-        await().atMost(PATIENCE).until(() -> rights().stream().noneMatch(which));
+        until(() -> rights().stream().noneMatch(which));
     }
 }

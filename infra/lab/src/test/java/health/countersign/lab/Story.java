@@ -1,9 +1,10 @@
 package health.countersign.lab;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.processes.Samples;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ record Story(String title, List<Line> lines) {
 
     private static String text(String name) throws IOException {
         try (InputStream in = Objects.requireNonNull(Story.class.getResourceAsStream("/records/" + name))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return new String(in.readAllBytes(), UTF_8);
         }
     }
 

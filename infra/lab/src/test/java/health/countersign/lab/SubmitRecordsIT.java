@@ -1,19 +1,19 @@
 package health.countersign.lab;
 
+import static health.countersign.processes.Eventually.until;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.client.Accepted;
+import health.countersign.app.command.Said;
 import health.countersign.app.console.Exit;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
-import health.countersign.lab.Shell.Said;
 import health.countersign.processes.LongCampaign;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,23 +36,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Ordinary records, sent to a consortium that runs, over HTTP and as a person at a shell does it. */
 @LongCampaign
 class SubmitRecordsIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Pattern REASON = Pattern.compile("\"code\":\"([a-z-]+)\"");
     private static final List<String> ABOUT_CARDS = List.of("card", "holds", "found");
 
     @TempDir
     private static Path directory;
 
+    @AutoClose
     private static Shell shell;
 
     @BeforeAll
     static void start() throws IOException {
         shell = Shell.start(directory);
-    }
-
-    @AfterAll
-    static void stop() {
-        shell.close();
     }
 
     static Stream<Story> changes() throws IOException {
@@ -66,7 +61,7 @@ class SubmitRecordsIT {
         String card = "";
         for (Story.Line sent : story.without(ABOUT_CARDS)) {
             Change change =
-                    Change.of("").entry(Story.resource(sent.next().rest()).getBytes(StandardCharsets.UTF_8));
+                    Change.of("").entry(Story.resource(sent.next().rest()).getBytes(UTF_8));
             Response reply = send(new OrganizationId(sent.word()), card, change);
 
             assertThat(outcome(reply)).as(sent.rest()).isEqualTo(sent.next().word());
@@ -91,14 +86,13 @@ class SubmitRecordsIT {
             return reply.problem().code();
         }
         String proposal = "/v1/proposals/" + Accepted.of(reply).change();
-        Response told = await().atMost(PATIENCE)
-                .until(
-                        () -> shell.clients()
-                                .members()
-                                .of(Cards.READER)
-                                .get(proposal, Duration.ofSeconds(5))
-                                .await(),
-                        answer -> answer.json().getBoolean("final", false));
+        Response told = until(
+                () -> shell.clients()
+                        .members()
+                        .of(Cards.READER)
+                        .get(proposal, Duration.ofSeconds(5))
+                        .await(),
+                answer -> answer.json().getBoolean("final", false));
         return told.json().getString("state").equals("committed")
                 ? "committed"
                 : REASON.matcher(told.json().getJsonArray("refusals").encode())

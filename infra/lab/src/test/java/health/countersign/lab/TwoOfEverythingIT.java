@@ -1,7 +1,7 @@
 package health.countersign.lab;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.console.LogFile;
@@ -10,7 +10,6 @@ import health.countersign.processes.LongCampaign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code countersign up --copies 2}, as people use it. */
 @LongCampaign
 class TwoOfEverythingIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final Pattern PROGRAM = Pattern.compile("(?m)^(\\S+) +(http\\S+)? +management .* process (\\d+)$");
     private static final String AGREEMENT = """
             {"id": "valley", "lanes": 2, "ledger": "embedded", "seal": "2 of (desk, lab, ward)",
@@ -75,8 +73,7 @@ class TwoOfEverythingIT {
     }
 
     private Map<String, Program> programs(Process command) throws IOException {
-        await().atMost(PATIENCE)
-                .until(() -> Files.readString(output()).contains("Look at records") || !command.isAlive());
+        until(() -> Files.readString(output()).contains("Look at records") || !command.isAlive());
         String said = Files.readString(output());
         assertThat(command.isAlive()).as(said).isTrue();
         Map<String, Program> programs = new TreeMap<>();

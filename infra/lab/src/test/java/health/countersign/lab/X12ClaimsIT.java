@@ -1,8 +1,13 @@
 package health.countersign.lab;
 
+import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.platform.http.JsonText.textAt;
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import health.countersign.app.command.Said;
 import health.countersign.app.consortium.Addresses;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalTokens;
@@ -12,7 +17,6 @@ import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.GatewaySettings;
 import health.countersign.gateway.GatewayVerticle;
-import health.countersign.lab.Shell.Said;
 import health.countersign.platform.Platform;
 import health.countersign.platform.operations.Health;
 import health.countersign.platform.operations.WallClock;
@@ -24,7 +28,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +38,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -132,8 +136,7 @@ class X12ClaimsIT {
         Path file = EXAMPLES.resolve("professional.837");
         Path answers = directory.resolve("answers");
 
-        Said said = await().atMost(PATIENCE)
-                .until(() -> submit(file, "--answers", answers.toString()), again -> again.exit() != 4);
+        Said said = until(() -> submit(file, "--answers", answers.toString()), again -> again.exit() != 4);
 
         assertThat(said.exit()).as(said.text()).isZero();
         assertThat(answers.resolve("professional.837.999")).content().contains("AK9*A*1*1*1~");
@@ -171,7 +174,7 @@ class X12ClaimsIT {
         assertThat(claim.encode()).contains("Encounter/" + stay);
         assertThat(changes(BILLING, "I-2001")).singleElement().satisfies(X12ClaimsIT::isApprovedWithoutRemark);
         answer(claims("insurer", "I-2001", 1).get(0), "7000");
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        eventually(() -> {
             assertThat(in).isEmptyDirectory();
             assertThat(out(".999")).singleElement().asString().contains("AK1*HC*4712*005010X223A2~");
             assertThat(out(".277")).singleElement().asString().contains("TRN*2*I-2001~");
@@ -253,11 +256,7 @@ class X12ClaimsIT {
     @Test
     void onlyWhoBillsOrCaresFindsVisitsAndTheHospitalRecordsIt() {
         visit("hospital-a", patient("hospital-a", "MRN-V", "1975-04-03"), "2026-03-09T08:00:00-05:00", PRACTICE);
-        String card = get(BILLING, "/v1/cards?identifier=MRN-V")
-                .body()
-                .toJsonObject()
-                .getJsonArray("cards")
-                .getString(0);
+        String card = textAt(get(BILLING, "/v1/cards?identifier=MRN-V").body().toJsonObject(), "/cards/0");
         String path = "/v1/cards/" + card + "/visits?from=2026-03-09";
 
         JsonObject found = get(BILLING, path + "&author=hospital-a").body().toJsonObject();
@@ -306,23 +305,16 @@ class X12ClaimsIT {
     }
 
     private static Said decided(Path file) {
-        return await().atMost(PATIENCE).until(() -> submit(file), said -> said.exit() != 4);
+        return until(() -> submit(file), said -> said.exit() != 4);
     }
 
     private static JsonObject awaitReason(String number, String reason) {
-        return await().atMost(PATIENCE)
-                .until(
-                        () ->
-                                objects(get(GATEWAY, "/v1/messages")
-                                                .body()
-                                                .toJsonObject()
-                                                .getJsonArray("messages"))
-                                        .stream()
-                                        .filter(message ->
-                                                message.getJsonArray("numbers").contains(number))
-                                        .findFirst()
-                                        .orElseGet(JsonObject::new),
-                        message -> message.getString("reason", "").startsWith(reason));
+        return until(
+                () -> objects(get(GATEWAY, "/v1/messages").body().toJsonObject().getJsonArray("messages")).stream()
+                        .filter(message -> message.getJsonArray("numbers").contains(number))
+                        .findFirst()
+                        .orElseGet(JsonObject::new),
+                message -> message.getString("reason", "").startsWith(reason));
     }
 
     /** With an id that others do not keep. */
@@ -359,42 +351,38 @@ class X12ClaimsIT {
                 {"resourceType": "Bundle", "type": "batch", "entry": [{"request": {"method": "PUT", "url": "%1$s/%2$s"},
                  "resource": {"resourceType": "%1$s", "id": "%2$s", %3$s}}]}
                 """.formatted(type, id, fields));
-        String answer = await().atMost(PATIENCE)
-                .until(
-                        () -> client(author)
-                                .post("/fhir", bundle, Map.of())
-                                .await()
-                                .body()
-                                .toString(),
-                        text -> !text.matches("(?s).*\"status\":\"(202|50).*"));
+        String answer = until(
+                () -> client(author)
+                        .post("/fhir", bundle, Map.of())
+                        .await()
+                        .body()
+                        .toString(),
+                text -> !text.matches("(?s).*\"status\":\"(202|50).*"));
         assertThat(answer).containsPattern("\"status\":\"20[01]");
         if (!type.equals("ClaimResponse")) {
             String change = answer.replaceAll("(?s).*/_history/([0-9a-f]{64}).*", "$1");
             for (String other : List.of(BILLING, "hospital-a", "hospital-b")) {
-                await().atMost(PATIENCE)
-                        .until(() -> "committed"
-                                .equals(get(other, "/v1/proposals/" + change)
-                                        .body()
-                                        .toJsonObject()
-                                        .getString("state")));
+                until(() -> "committed"
+                        .equals(get(other, "/v1/proposals/" + change)
+                                .body()
+                                .toJsonObject()
+                                .getString("state")));
             }
         }
         return id;
     }
 
     private static List<JsonObject> claims(String organization, String number, int count) {
-        return await().atMost(PATIENCE)
-                .until(
-                        () -> objects(get(organization, "/fhir/Claim?identifier=" + number)
-                                        .body()
-                                        .toJsonObject()
-                                        .getJsonArray("entry", new JsonArray()))
-                                .stream()
-                                .map(entry -> entry.getJsonObject("resource"))
-                                .filter(resource ->
-                                        resource.getString("resourceType").equals("Claim"))
-                                .toList(),
-                        claims -> claims.size() == count);
+        return until(
+                () -> objects(get(organization, "/fhir/Claim?identifier=" + number)
+                                .body()
+                                .toJsonObject()
+                                .getJsonArray("entry", new JsonArray()))
+                        .stream()
+                        .map(entry -> entry.getJsonObject("resource"))
+                        .filter(resource -> resource.getString("resourceType").equals("Claim"))
+                        .toList(),
+                claims -> claims.size() == count);
     }
 
     private static List<JsonObject> changes(String service, String number) {
@@ -410,10 +398,6 @@ class X12ClaimsIT {
             }
         }
         return texts;
-    }
-
-    private static List<JsonObject> objects(JsonArray array) {
-        return array.stream().map(JsonObject.class::cast).toList();
     }
 
     private static Response get(String service, String path) {
@@ -436,10 +420,6 @@ class X12ClaimsIT {
     }
 
     private static URI address(String organization) {
-        try {
-            return Addresses.read(files.addresses()).services().get(new OrganizationId(organization));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Uncheck.get(() -> Addresses.read(files.addresses())).services().get(new OrganizationId(organization));
     }
 }

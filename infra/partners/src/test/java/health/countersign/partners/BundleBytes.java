@@ -1,10 +1,11 @@
 package health.countersign.partners;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.JsonEdits;
 import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.submit.JsonSlices;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,7 +25,7 @@ final class BundleBytes {
             references(tree, "", edits);
             kept.put(
                     tree.path("resourceType").asText() + "/" + tree.path("id").asText(),
-                    new String(edits.apply(resource), StandardCharsets.UTF_8));
+                    new String(edits.apply(resource), UTF_8));
         }
         return kept;
     }

@@ -1,5 +1,7 @@
 package health.countersign.partners;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.processes.Programs;
 import health.countersign.processes.RealPart;
 import java.io.IOException;
@@ -7,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -97,7 +98,7 @@ record ClientKit(Path interpreter, Path packages, Path scripts) {
             for (String pin : pins) {
                 what.append(Files.readString(scripts.resolve(pin)));
             }
-            UUID version = UUID.nameUUIDFromBytes(what.toString().getBytes(StandardCharsets.UTF_8));
+            UUID version = UUID.nameUUIDFromBytes(what.toString().getBytes(UTF_8));
             Path home = CACHE.resolve("clients-" + scripts.getFileName() + "-" + version);
             Path complete = home.resolve("complete");
             Files.createDirectories(home);
@@ -141,7 +142,7 @@ record ClientKit(Path interpreter, Path packages, Path scripts) {
                     .redirectErrorStream(true)
                     .start();
             process.getOutputStream().close();
-            String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
             return new Ended(process.waitFor(), printed);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,5 +1,6 @@
 package health.countersign.partners;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +11,6 @@ import ca.uhn.fhir.rest.server.exceptions.BaseServerResponseException;
 import ca.uhn.fhir.rest.server.exceptions.PreconditionFailedException;
 import ca.uhn.fhir.util.BundleBuilder;
 import health.countersign.app.attack.FhirSamples;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -139,7 +139,7 @@ class HapiWritesIT {
     }
 
     private static String text(byte[] resource) {
-        return new String(resource, StandardCharsets.UTF_8);
+        return new String(resource, UTF_8);
     }
 
     @Test

@@ -1,7 +1,9 @@
 package health.countersign.partners;
 
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,10 +14,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(Partners.class)
 @TestInstance(Lifecycle.PER_CLASS)
 class SampleRecordsIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final Organizations organizations;
     private final Set<String> recorded = new HashSet<>();
@@ -133,7 +132,7 @@ class SampleRecordsIT {
         try (GZIPInputStream json = new GZIPInputStream(transaction)) {
             return text(json.readAllBytes())
                     .replaceFirst("\"type\": ?\"transaction\"", "\"type\": \"batch\"")
-                    .getBytes(StandardCharsets.UTF_8);
+                    .getBytes(UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -152,14 +151,12 @@ class SampleRecordsIT {
     }
 
     private void awaitEverything(Map<String, String> sent) {
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(everything(first(sent, "Patient"))).isEqualTo(sent));
+        eventually(() -> assertThat(everything(first(sent, "Patient"))).isEqualTo(sent));
     }
 
     private void awaitAt(String organization, String path) {
         Http client = new Http(organizations, organization);
-        await().atMost(PATIENCE).until(() -> client.get("/" + path).statusCode() == 200);
+        until(() -> client.get("/" + path).statusCode() == 200);
     }
 
     private Map<String, String> everything(String patient) {
@@ -185,6 +182,6 @@ class SampleRecordsIT {
     }
 
     private static String text(byte[] bytes) {
-        return new String(bytes, StandardCharsets.UTF_8);
+        return new String(bytes, UTF_8);
     }
 }

@@ -1,7 +1,7 @@
 package health.countersign.notification;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Event.AmendmentSigned;
@@ -83,7 +83,7 @@ class AmendedIT {
                         .filter(each -> each.organization().equals(Cast.ST_MARY))
                         .toList())));
 
-        await().until(() -> !consortium().getJsonArray("pending").isEmpty());
+        until(() -> !consortium().getJsonArray("pending").isEmpty());
         JsonObject pending = consortium().getJsonArray("pending").getJsonObject(0);
         assertThat(pending.getString("fingerprint")).isEqualTo(all.fingerprint().hex());
         assertThat(pending.getJsonArray("signed")).containsExactly("st-mary");
@@ -96,14 +96,14 @@ class AmendedIT {
     private void whoLeavesIsSentAway() throws Exception {
         String token = stage.token(Cast.LAKESIDE);
         Listener socket = listen(Cast.LAKESIDE, "");
-        String ticket = new JsonObject(Http.post(stage, "/v1/tickets", token).body()).getString("ticket");
+        String ticket = stage.ticket(Cast.LAKESIDE);
         try (EventSource source = EventSource.open(stage, "/v1/events?ticket=" + ticket)) {
-            await().until(() -> source.opened() == 1);
+            until(() -> source.opened() == 1);
 
             stage.enter(third, 0, 2);
 
             assertThat(socket.closed().get(2, TimeUnit.MINUTES)).isEqualTo(CloseCode.WITHDRAWN.number());
-            await().until(() -> source.refused() == 403);
+            until(() -> source.refused() == 403);
         }
         assertThat(Http.get(stage, "/v1/trace/any", token).statusCode()).isEqualTo(403);
     }
@@ -125,7 +125,7 @@ class AmendedIT {
     private void whoJoinsHearsOfItsCardsOnly() {
         Listener joined = listen(HILLTOP, "?cursor=start");
         Play play = new Play(third, 3);
-        Proposal ofFounders = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
+        Proposal ofFounders = play.medical(0);
         Optional<Handover> toHilltop =
                 Optional.of(new Handover(WITH_HILLTOP.listed().orElseThrow(), true));
         Proposal handover = play.propose(play.card(0), Section.IDENTITY, Cast.RIVERSIDE, Parties.ALL, toHilltop);
@@ -145,7 +145,7 @@ class AmendedIT {
 
     private void whatAnAmendmentOutdatesHasItsSentence() {
         Play play = new Play(second, 4);
-        Proposal outdated = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
+        Proposal outdated = play.medical(0);
         stage.append(Topic.PROPOSALS, 0, play.submitted(outdated));
         stage.append(Topic.OUTCOMES, 0, new ProposalRejected(Subject.of(outdated), new Rejection.ConsortiumChanged(3)));
 
@@ -166,18 +166,17 @@ class AmendedIT {
     }
 
     private JsonObject consortium() throws Exception {
-        return new JsonObject(
-                Http.get(stage, "/v1/consortium", stage.token(Cast.ST_MARY)).body());
+        return stage.read(Cast.ST_MARY, "/v1/consortium");
     }
 
     private Listener listen(OrganizationId organization, String query) {
-        Listener listener = Listener.of(stage, stage.token(organization), query.isEmpty() ? "?cursor=now" : query);
-        await().until(() -> !listener.messages("subscribed").isEmpty());
+        Listener listener = stage.listen(organization, query.isEmpty() ? "?cursor=now" : query);
+        until(() -> !listener.messages("subscribed").isEmpty());
         return listener;
     }
 
     private static List<Step> steps(Listener listener, int count) {
-        await().until(() -> listener.ids().size() >= count);
+        until(() -> listener.ids().size() >= count);
         return listener.events().stream()
                 .map(event -> Step.of(event.getString("type")).orElseThrow())
                 .toList();

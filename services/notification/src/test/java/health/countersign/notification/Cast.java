@@ -1,5 +1,7 @@
 package health.countersign.notification;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
@@ -21,7 +23,6 @@ import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.LaneTransactions;
 import health.countersign.ledger.SigningKey;
 import health.countersign.ledger.Transaction;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -135,8 +136,7 @@ public final class Cast {
     }
 
     private SigningKey newKey(String label) {
-        return ed25519.signingKey(
-                Digest.of(label.getBytes(StandardCharsets.UTF_8)).bytes());
+        return ed25519.signingKey(Digest.of(label.getBytes(UTF_8)).bytes());
     }
 
     private String genesis(int lane) {

@@ -1,25 +1,22 @@
 package health.countersign.notification;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import health.countersign.processes.FreePorts;
+import health.countersign.processes.JavaProgram;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /** One more replica of a stage's service, in a process of its own, so that it can be killed. */
 record ChildReplica(Process process, int port, Path log) implements AutoCloseable {
     /** @param directory the stage's */
     static ChildReplica start(Stage stage, Path directory, Map<String, Object> webhooks) throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.take(1).get(0);
         Map<String, Object> issuer = Map.of("issuer", "http://issuer.local", "jwks", "jwks.json");
         JsonObject settings = new JsonObject()
                 .put("management", Map.of("port", 0))
@@ -32,15 +29,9 @@ record ChildReplica(Process process, int port, Path log) implements AutoCloseabl
                 .put("webhooks", webhooks);
         Path file = Files.writeString(directory.resolve("child.json"), settings.encode());
         Path log = directory.resolve("child.log");
+        List<String> options = List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
         Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx256m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        NotificationMain.class.getName(),
-                        file.toString())
+                        JavaProgram.command(NotificationMain.class.getName(), options, List.of(file.toString())))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
@@ -48,7 +39,7 @@ record ChildReplica(Process process, int port, Path log) implements AutoCloseabl
     }
 
     void awaitLead() {
-        await().atMost(Duration.ofMinutes(5)).until(() -> {
+        until(() -> {
             String said = Files.readString(log);
             assertThat(process.isAlive()).as(said).isTrue();
             return said.contains("this replica delivers the webhooks") && said.contains("/v1/subscriptions");

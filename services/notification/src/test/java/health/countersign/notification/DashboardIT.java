@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.CardId;
@@ -15,13 +14,12 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.platform.http.Chromium;
 import health.countersign.platform.log.Topic;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.assertj.core.api.Assertions;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,12 +27,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Opens the dashboard in a real browser, if this machine has a Chromium. */
 class DashboardIT {
     private static final int WIDTH = 1440;
-    private static final double PATIENCE_MILLIS = 30_000;
 
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static Stage stage;
+
+    @AutoClose
     private static Chromium chromium;
 
     private final Play play = new Play(stage.cast(), 17);
@@ -45,34 +45,23 @@ class DashboardIT {
         stage = Stage.start(directory, 10_000, Stage.USUAL);
     }
 
-    @AfterAll
-    static void stop() {
-        if (stage != null) {
-            stage.close();
-        }
-        if (chromium != null) {
-            chromium.close();
-        }
-    }
-
     @Test
     void approvalsFillUpLiveUntilTheChangeIsCommitted() {
         Page page = open("#token=" + stage.token(Cast.RIVERSIDE));
-        Proposal proposal = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
+        Proposal proposal = play.medical(0);
         Locator row = page.locator("#change-" + proposal.id());
 
         stage.append(Topic.PROPOSALS, 0, play.submitted(proposal));
-        eventually(row.locator(".chip[data-answer=awaited]")).hasCount(4, counted());
+        assertThat(row.locator(".chip[data-answer=awaited]")).hasCount(4);
         stage.append(Topic.ANSWERS, 0, play.approved(proposal, Cast.ST_MARY));
-        eventually(row.locator(".chip[data-answer=content]")).hasText("St. Mary Hospital", texted());
+        assertThat(row.locator(".chip[data-answer=content]")).hasText("St. Mary Hospital");
         stage.append(Topic.ANSWERS, 0, play.approved(proposal, Cast.NORTHSTAR));
-        eventually(row.locator(".chip[data-answer=header]")).hasText("Northstar Insurance", texted());
+        assertThat(row.locator(".chip[data-answer=header]")).hasText("Northstar Insurance");
         stage.commit(play, List.of(proposal), Cast.ST_MARY, Cast.NORTHSTAR);
 
-        eventually(row.locator(".stage")).hasText("committed", texted());
-        eventually(page.locator("#count-committed")).hasText("1", texted());
-        Assertions.assertThat(chromium.complaints()).isEmpty();
-        page.close();
+        assertThat(row.locator(".stage")).hasText("committed");
+        assertThat(page.locator("#count-committed")).hasText("1");
+        close(page);
     }
 
     @Test
@@ -86,19 +75,15 @@ class DashboardIT {
         stage.append(Topic.ANSWERS, 1, play.refused(second, Cast.RIVERSIDE, "encounter-outside", "/entries/0"));
         Locator row = page.locator("#change-" + second.id());
 
-        eventually(row.locator(".note"))
-                .hasText("Riverside Hospital refused: The entry begins outside its encounter.", texted());
+        assertThat(row.locator(".note")).hasText("Riverside Hospital refused: The entry begins outside its encounter.");
         row.click();
 
-        eventually(page.locator(".detail .step[data-kind=refused] .findings"))
-                .containsText("encounter-outside", contained());
-        eventually(page.locator(".versions > li")).hasCount(2, counted());
-        eventually(page.locator(".versions > li[data-stage=committed]"))
-                .containsText("Riverside Hospital", contained());
+        assertThat(page.locator(".detail .step[data-kind=refused] .findings")).containsText("encounter-outside");
+        assertThat(page.locator(".versions > li")).hasCount(2);
+        assertThat(page.locator(".versions > li[data-stage=committed]")).containsText("Riverside Hospital");
         page.locator(".versions > li[data-stage=committed] button").click();
-        eventually(page.locator(".detail .step[data-kind=committed]")).containsText("transaction", contained());
-        Assertions.assertThat(chromium.complaints()).isEmpty();
-        page.close();
+        assertThat(page.locator(".detail .step[data-kind=committed]")).containsText("transaction");
+        close(page);
     }
 
     @Test
@@ -111,33 +96,31 @@ class DashboardIT {
         stage.commit(play, List.of(proposal), Cast.ST_MARY, Cast.NORTHSTAR);
         Locator row = page.locator("#change-" + proposal.id());
 
-        eventually(row.locator(".stage")).hasText("committed", texted());
-        eventually(row.locator(".note"))
-                .hasText("Riverside Hospital remarked: The entry begins outside its encounter. (and 1 more)", texted());
+        assertThat(row.locator(".stage")).hasText("committed");
+        assertThat(row.locator(".note"))
+                .hasText("Riverside Hospital remarked: The entry begins outside its encounter. (and 1 more)");
         row.click();
-        eventually(page.locator(".detail .findings[data-kind=remark]")).containsText("at /entries/0", contained());
-        Assertions.assertThat(chromium.complaints()).isEmpty();
-        page.close();
+        assertThat(page.locator(".detail .findings[data-kind=remark]")).containsText("at /entries/0");
+        close(page);
     }
 
     @Test
     void whoHasBeenSilentIsSaid() {
-        Proposal proposal = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
+        Proposal proposal = play.medical(0);
         stage.append(Topic.PROPOSALS, 0, play.submitted(proposal));
         stage.append(Topic.ANSWERS, 0, play.approved(proposal, Cast.LAKESIDE));
         Page page = open("#token=" + stage.token(Cast.RIVERSIDE));
         page.locator("#members").click();
 
-        eventually(page.locator(".members li")).hasCount(5, counted());
-        eventually(page.locator(".members li[data-silent=false]").first()).containsText("heard at", contained());
-        Assertions.assertThat(chromium.complaints()).isEmpty();
-        page.close();
+        assertThat(page.locator(".members li")).hasCount(5);
+        assertThat(page.locator(".members li[data-silent=false]").first()).containsText("heard at");
+        close(page);
     }
 
     @Test
     void theVersionInForceAndWhoHasSignedTheNextAreShown() {
         Page page = open("#token=" + stage.token(Cast.RIVERSIDE));
-        eventually(page.locator("#consortium")).containsText("version 1", contained());
+        assertThat(page.locator("#consortium")).containsText("version 1");
         Cast second = stage.cast().amended();
         Amendment next = second.amended(
                         Set.of(new OrganizationId("hilltop")), Set.of(Cast.LAKESIDE), "2 of (role:medical)")
@@ -149,22 +132,17 @@ class DashboardIT {
                 new Event.AmendmentSigned(next.signedBy(next.signatures().subList(1, 2))));
         page.locator("#members").click();
 
-        eventually(page.locator(".amendments li")).hasCount(2, counted());
-        eventually(page.locator("#consortium")).containsText("version 2", contained());
-        eventually(page.locator(".amendments li").first())
-                .containsText("3 of 4 lanes have entered it; not yet: 2", contained());
-        eventually(page.locator(".amendments li").last())
-                .containsText("must still sign: Hospital hilltop", contained());
-        Assertions.assertThat(chromium.complaints()).isEmpty();
-        page.close();
+        assertThat(page.locator(".amendments li")).hasCount(2);
+        assertThat(page.locator("#consortium")).containsText("version 2");
+        assertThat(page.locator(".amendments li").first()).containsText("3 of 4 lanes have entered it; not yet: 2");
+        assertThat(page.locator(".amendments li").last()).containsText("must still sign: Hospital hilltop");
+        close(page);
     }
 
     @Test
     void anEventSourceOfAPageComesBackByItselfAfterARestart() throws Exception {
         Page page = open("");
-        String ticket = new JsonObject(Http.post(stage, "/v1/tickets", stage.token(Cast.RIVERSIDE))
-                        .body())
-                .getString("ticket");
+        String ticket = stage.ticket(Cast.RIVERSIDE);
         page.evaluate("""
             ticket => new Promise(opened => {
               const heard = [];
@@ -177,17 +155,17 @@ class DashboardIT {
             })\
             """, ticket);
         String first = submit();
-        eventually(page.locator("body")).hasAttribute("data-heard", first, attributed());
+        assertThat(page.locator("body")).hasAttribute("data-heard", first);
 
         stage.restart(10_000, Stage.USUAL);
         String second = submit();
 
-        eventually(page.locator("body")).hasAttribute("data-heard", first + " " + second, attributed());
+        assertThat(page.locator("body")).hasAttribute("data-heard", first + " " + second);
         page.close();
     }
 
     private String submit() {
-        Proposal proposal = play.propose(play.card(2), Section.MEDICAL, Cast.RIVERSIDE);
+        Proposal proposal = play.medical(2);
         stage.append(Topic.PROPOSALS, 2, play.submitted(proposal));
         return proposal.id().hex();
     }
@@ -196,23 +174,23 @@ class DashboardIT {
     void withoutATokenThePageSaysWhatItNeeds() {
         Page page = open("");
 
-        eventually(page.getByRole(AriaRole.DIALOG)).containsText("needs a token", contained());
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("needs a token");
         page.close();
     }
 
     @Test
     void thePageSaysThatItIsDisconnectedAndGoesOnWhereItWas() {
         Page page = open("#token=" + stage.token(Cast.RIVERSIDE));
-        eventually(page.locator("#state-text")).hasText("live", texted());
+        assertThat(page.locator("#state-text")).hasText("live");
         page.context().setOffline(true);
         stage.restart(10_000, Stage.USUAL);
-        eventually(page.locator("#notice")).containsText("nothing is skipped", contained());
-        Proposal proposal = play.propose(play.card(2), Section.MEDICAL, Cast.RIVERSIDE);
+        assertThat(page.locator("#notice")).containsText("nothing is skipped");
+        Proposal proposal = play.medical(2);
         stage.append(Topic.PROPOSALS, 2, play.submitted(proposal));
         page.context().setOffline(false);
 
-        eventually(page.locator("#change-" + proposal.id())).isVisible(visible());
-        eventually(page.locator("#state-text")).hasText("live", texted());
+        assertThat(page.locator("#change-" + proposal.id())).isVisible();
+        assertThat(page.locator("#state-text")).hasText("live");
         page.close();
     }
 
@@ -222,27 +200,8 @@ class DashboardIT {
         return page;
     }
 
-    private static LocatorAssertions eventually(Locator locator) {
-        return assertThat(locator);
-    }
-
-    private static LocatorAssertions.HasAttributeOptions attributed() {
-        return new LocatorAssertions.HasAttributeOptions().setTimeout(PATIENCE_MILLIS);
-    }
-
-    private static LocatorAssertions.HasTextOptions texted() {
-        return new LocatorAssertions.HasTextOptions().setTimeout(PATIENCE_MILLIS);
-    }
-
-    private static LocatorAssertions.HasCountOptions counted() {
-        return new LocatorAssertions.HasCountOptions().setTimeout(PATIENCE_MILLIS);
-    }
-
-    private static LocatorAssertions.ContainsTextOptions contained() {
-        return new LocatorAssertions.ContainsTextOptions().setTimeout(PATIENCE_MILLIS);
-    }
-
-    private static LocatorAssertions.IsVisibleOptions visible() {
-        return new LocatorAssertions.IsVisibleOptions().setTimeout(PATIENCE_MILLIS);
+    private static void close(Page page) {
+        Assertions.assertThat(chromium.complaints()).isEmpty();
+        page.close();
     }
 }

@@ -1,7 +1,7 @@
 package health.countersign.notification;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
@@ -14,22 +14,22 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EventSourceIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final StreamSettings ONE_STREAM =
             Settings.of(StreamSettings.class, Map.of("session", "1h", "connections", 1));
 
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static Stage stage;
+
     private static Play play;
 
     @BeforeAll
@@ -38,22 +38,18 @@ class EventSourceIT {
         play = new Play(stage.cast(), 23);
     }
 
-    @AfterAll
-    static void stop() {
-        stage.close();
-    }
-
     @Test
     void withATicketItComesBackAfterARestartAndMissesNothing() throws Exception {
-        try (EventSource source = EventSource.open(stage, "/v1/events?types=submitted&ticket=" + ticket())) {
-            await().atMost(PATIENCE).until(() -> source.opened() == 1 && stage.events() == 1);
+        try (EventSource source =
+                EventSource.open(stage, "/v1/events?types=submitted&ticket=" + stage.ticket(Cast.RIVERSIDE))) {
+            until(() -> source.opened() == 1 && stage.events() == 1);
             Proposal before = submit();
-            await().atMost(PATIENCE).until(() -> source.data("notification").size() == 1);
+            until(() -> source.data("notification").size() == 1);
 
             restart();
             Proposal after = submit();
 
-            await().atMost(PATIENCE).until(() -> source.data("notification").size() == 2 || source.refused() != 0);
+            until(() -> source.data("notification").size() == 2 || source.refused() != 0);
             assertThat(source.refused()).isZero();
             assertThat(source.data("notification"))
                     .extracting(data -> new JsonObject(data).getString("proposalid"))
@@ -64,12 +60,12 @@ class EventSourceIT {
 
     @Test
     void whatIsLoggedOfAStreamOpensNoOther() throws Exception {
-        String address = "/v1/events?cursor=now&ticket=" + ticket();
+        String address = "/v1/events?cursor=now&ticket=" + stage.ticket(Cast.RIVERSIDE);
         String page;
         try (EventSource source = EventSource.open(stage, address)) {
-            await().atMost(PATIENCE).until(() -> stage.events() == 1);
+            until(() -> stage.events() == 1);
             submit();
-            await().atMost(PATIENCE).until(() -> !source.data("notification").isEmpty());
+            until(() -> !source.data("notification").isEmpty());
             page = source.messages().stream()
                     .filter(message -> message.type().equals("notification"))
                     .map(Message::lastEventId)
@@ -79,22 +75,23 @@ class EventSourceIT {
 
         assertThat(Http.get(stage, address, null).statusCode()).isEqualTo(401);
         assertThat(get(address + "&cursor=" + page, "now").statusCode()).isEqualTo(401);
-        assertThat(get("/v1/events?ticket=" + ticket() + "x", page).statusCode())
+        assertThat(get("/v1/events?ticket=" + stage.ticket(Cast.RIVERSIDE) + "x", page)
+                        .statusCode())
                 .isEqualTo(401);
         restart();
     }
 
     @Test
     void whileThereIsNoRoomItIsAskedToComeBackLater() throws Exception {
-        String address = "/v1/events?ticket=" + ticket();
+        String address = "/v1/events?ticket=" + stage.ticket(Cast.RIVERSIDE);
         String place;
         try (EventSource source = EventSource.open(stage, address)) {
-            await().atMost(PATIENCE).until(() -> !source.messages().isEmpty());
+            until(() -> !source.messages().isEmpty());
             place = source.messages().get(0).lastEventId();
         }
         restart();
-        try (EventSource other = EventSource.open(stage, "/v1/events?ticket=" + ticket())) {
-            await().atMost(PATIENCE).until(() -> other.opened() == 1 && stage.events() == 1);
+        try (EventSource other = EventSource.open(stage, "/v1/events?ticket=" + stage.ticket(Cast.RIVERSIDE))) {
+            until(() -> other.opened() == 1 && stage.events() == 1);
 
             HttpResponse<String> answer = get(address, place);
 
@@ -113,12 +110,6 @@ class EventSourceIT {
         Proposal proposal = play.propose(play.card(), Section.MEDICAL, Cast.RIVERSIDE);
         stage.append(Topic.PROPOSALS, proposal.header().card().lane(Cast.LANES), play.submitted(proposal));
         return proposal;
-    }
-
-    private static String ticket() throws Exception {
-        return new JsonObject(Http.post(stage, "/v1/tickets", stage.token(Cast.RIVERSIDE))
-                        .body())
-                .getString("ticket");
     }
 
     private static HttpResponse<String> get(String path, String lastEventId) throws Exception {

@@ -1,7 +1,8 @@
 package health.countersign.notification;
 
+import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
@@ -71,14 +72,14 @@ class EventsIT {
         Proposal proposal = play.propose(play.card(), Section.MEDICAL, Cast.RIVERSIDE);
         String path = "/v1/events?cards=" + proposal.header().card();
         List<String> first = listen(path, Cast.RIVERSIDE, "");
-        await().until(() -> first.stream().anyMatch(line -> line.startsWith("id:")));
+        until(() -> first.stream().anyMatch(line -> line.startsWith("id:")));
         stage.commit(play, List.of(proposal), Cast.ST_MARY, Cast.NORTHSTAR);
-        await().until(() -> data(first).size() == 6);
+        until(() -> data(first).size() == 6);
         String afterTwo = fields(first, "id: ").get(2);
 
         List<String> second = listen(path, Cast.RIVERSIDE, afterTwo);
 
-        await().until(() -> data(second).size() == 4);
+        until(() -> data(second).size() == 4);
         assertThat(data(second)).containsExactlyElementsOf(data(first).subList(2, 6));
         assertThat(first).contains("retry: 2000");
         assertThat(data(first))
@@ -91,7 +92,7 @@ class EventsIT {
         Map<OrganizationId, List<String>> heard = new HashMap<>();
         for (OrganizationId organization : ALL) {
             heard.put(organization, listen("/v1/events?types=submitted", organization, ""));
-            await().until(() -> heard.get(organization).stream().anyMatch(line -> line.startsWith("id:")));
+            until(() -> heard.get(organization).stream().anyMatch(line -> line.startsWith("id:")));
         }
         Entitlement entitlement = new Entitlement(stage.cast()::epoch);
         for (Section section : Section.values()) {
@@ -108,7 +109,7 @@ class EventsIT {
                             organization, ChangeFacts.of(proposal, stage.cast().epoch())))
                     .map(proposal -> proposal.id().hex())
                     .toList();
-            await().until(() -> changes(heard.get(organization)).size() >= expected.size());
+            until(() -> changes(heard.get(organization)).size() >= expected.size());
             assertThat(changes(heard.get(organization))).containsExactlyInAnyOrderElementsOf(expected);
         }
     }
@@ -118,12 +119,11 @@ class EventsIT {
         String card = UUID.randomUUID().toString(); // of which no other test asks
         List<String> one = listen("/v1/events?cards=" + card, Cast.RIVERSIDE, "");
         List<String> other = listen("/v1/events?cards=" + card, Cast.ST_MARY, "");
-        await().until(() ->
-                Stream.of(one, other).allMatch(lines -> lines.stream().anyMatch(l -> l.startsWith("id:"))));
+        until(() -> Stream.of(one, other).allMatch(lines -> lines.stream().anyMatch(l -> l.startsWith("id:"))));
 
         JsonArray reads = reads(card, Cast.RIVERSIDE);
 
-        assertThat(reads.stream().map(JsonObject.class::cast).filter(read -> read.containsKey("card")))
+        assertThat(objects(reads).stream().filter(read -> read.containsKey("card")))
                 .singleElement()
                 .satisfies(read -> {
                     assertThat(read.getString("organization")).isEqualTo(Cast.RIVERSIDE.value());
@@ -138,9 +138,7 @@ class EventsIT {
     }
 
     private static JsonArray reads(String card, OrganizationId organization) throws Exception {
-        HttpResponse<String> answer = Http.get(stage, "/v1/reads?card=" + card, stage.token(organization));
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return new JsonObject(answer.body()).getJsonArray("reads");
+        return stage.read(organization, "/v1/reads?card=" + card).getJsonArray("reads");
     }
 
     @Test
@@ -157,8 +155,7 @@ class EventsIT {
 
     @Test
     void theConsortiumIsDescribedToItsMembers() throws Exception {
-        JsonObject tree = new JsonObject(
-                Http.get(stage, "/v1/consortium", stage.token(Cast.MERIDIAN)).body());
+        JsonObject tree = stage.read(Cast.MERIDIAN, "/v1/consortium");
 
         assertThat(tree.getString("caller")).isEqualTo("meridian");
         assertThat(tree.getJsonArray("organizations")).hasSize(5);

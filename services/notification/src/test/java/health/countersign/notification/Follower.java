@@ -1,5 +1,7 @@
 package health.countersign.notification;
 
+import static health.countersign.processes.Eventually.until;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.json.JsonObject;
@@ -9,7 +11,6 @@ import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +29,8 @@ final class Follower {
 
     /** The cursor of somebody who has had everything that the service has read. */
     static String now(Stage stage) {
-        Listener listener = Listener.of(stage, stage.token(Cast.RIVERSIDE), "?cursor=now");
-        await().until(() -> !listener.messages("subscribed").isEmpty());
+        Listener listener = stage.listen(Cast.RIVERSIDE, "?cursor=now");
+        until(() -> !listener.messages("subscribed").isEmpty());
         listener.close();
         return listener.messages("subscribed").get(0).getString("cursor");
     }
@@ -43,7 +44,9 @@ final class Follower {
         Listener listener = Listener.connect(stage, port, "", token);
         listener.send(
                 new JsonObject().put("type", "subscribe").put("cursor", cursor).put("window", count + 2));
-        await().pollInterval(Duration.ofMillis(5)).until(() -> listener.events().size() >= count);
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> listener.events().size() >= count);
         listener.close();
         events.addAll(listener.events().subList(0, count));
         cursor = listener.cursorAfter(count);
@@ -58,7 +61,7 @@ final class Follower {
         InputStream body = Http.client()
                 .send(request, HttpResponse.BodyHandlers.ofInputStream())
                 .body();
-        try (BufferedReader lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
+        try (BufferedReader lines = new BufferedReader(new InputStreamReader(body, UTF_8))) {
             while (events.size() < wanted) {
                 String line = lines.readLine();
                 if (line.startsWith("id: ")) {

@@ -1,10 +1,8 @@
 package health.countersign.notification;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import health.countersign.domain.Proposal;
-import health.countersign.domain.Section;
 import health.countersign.embedded.broker.DiskCopy;
 import health.countersign.notification.NotificationSettings.StreamSettings;
 import health.countersign.platform.log.Topic;
@@ -13,12 +11,10 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +27,7 @@ class HardTimesIT {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static Stage stage;
 
     private final Play play = new Play(stage.cast(), 5);
@@ -40,23 +37,18 @@ class HardTimesIT {
         stage = Stage.start(directory, 20_000, IMPATIENT);
     }
 
-    @AfterAll
-    static void stop() {
-        stage.close();
-    }
-
     @Test
     void whoTakesNothingIsClosedWith1013AndToldWhereItWas() throws Exception {
         commit(60);
-        Listener listener = Listener.of(stage, stage.token(Cast.RIVERSIDE), "");
+        Listener listener = stage.listen(Cast.RIVERSIDE, "");
         listener.socket().pause();
         for (int i = 0; i < 32; i++) {
             listener.send(
                     new JsonObject().put("type", "subscribe").put("id", "s" + i).put("cursor", "start"));
         }
-        await().until(() -> stage.websockets() == 1);
+        until(() -> stage.websockets() == 1);
 
-        await().atMost(120, TimeUnit.SECONDS).until(() -> stage.websockets() == 0);
+        until(() -> stage.websockets() == 0);
         listener.socket().resume();
 
         assertThat(listener.closed().get(120, TimeUnit.SECONDS)).isEqualTo((short) 1013);
@@ -69,9 +61,9 @@ class HardTimesIT {
 
     @Test
     void aCursorOlderThanTheLogIsRefusedWithTheOldestOneAndNothingIsLostInSilence() throws Exception {
-        Listener first = Listener.of(stage, stage.token(Cast.RIVERSIDE), "?cursor=start");
+        Listener first = stage.listen(Cast.RIVERSIDE, "?cursor=start");
         commit(1);
-        await().until(() -> first.ids().size() >= 6);
+        until(() -> first.ids().size() >= 6);
         String old = first.cursorAfter(2);
         for (int lane = 0; lane < Cast.LANES; lane++) {
             stage.forget(Topic.ANSWERS, lane);
@@ -80,57 +72,57 @@ class HardTimesIT {
         stage.restart(20_000, IMPATIENT);
 
         HttpResponse<String> refused = Http.get(stage, "/v1/events?cursor=" + old, stage.token(Cast.RIVERSIDE));
-        Listener socket = Listener.of(stage, stage.token(Cast.RIVERSIDE), "?cursor=" + old);
+        Listener socket = stage.listen(Cast.RIVERSIDE, "?cursor=" + old);
 
         assertThat(refused.statusCode()).isEqualTo(410);
         JsonObject problem = new JsonObject(refused.body());
         assertThat(problem.getString("code")).isEqualTo("cursor-expired");
         assertThat(socket.closed().get(120, TimeUnit.SECONDS)).isEqualTo((short) 4410);
         String oldest = LAST_WORD.matcher(problem.getString("detail")).replaceFirst("$1");
-        Listener again = Listener.of(stage, stage.token(Cast.RIVERSIDE), "?cursor=" + oldest);
-        await().until(() -> again.messages("subscribed").size() == 1);
+        Listener again = stage.listen(Cast.RIVERSIDE, "?cursor=" + oldest);
+        until(() -> again.messages("subscribed").size() == 1);
         commit(1);
-        await().until(() -> again.ids().stream().anyMatch(id -> id.endsWith("/committed")));
+        until(() -> again.ids().stream().anyMatch(id -> id.endsWith("/committed")));
         again.close();
-        await().until(() -> stage.websockets() == 0);
+        until(() -> stage.websockets() == 0);
     }
 
     /** There the same offsets hold something else. */
     @Test
     void aCursorOfALogThatIsNoMoreIsRefusedWithTheBeginningOfTheNewOne() throws Exception {
-        Listener first = Listener.of(stage, stage.token(Cast.RIVERSIDE), "?cursor=start");
+        Listener first = stage.listen(Cast.RIVERSIDE, "?cursor=start");
         commit(1);
-        await().until(() -> first.ids().size() >= 6);
+        until(() -> first.ids().size() >= 6);
         String old = first.cursorAfter(6);
         stage.loseLog(20_000, IMPATIENT);
         commit(2);
 
-        Listener refused = Listener.of(stage, stage.token(Cast.RIVERSIDE), "?cursor=" + old);
+        Listener refused = stage.listen(Cast.RIVERSIDE, "?cursor=" + old);
 
-        await().until(() -> refused.messages("refused").size() == 1);
+        until(() -> refused.messages("refused").size() == 1);
         String beginning = refused.messages("refused").get(0).getString("cursor");
-        Listener again = Listener.of(stage, stage.token(Cast.RIVERSIDE), "?cursor=" + beginning);
-        await().until(() -> committed(again) == 2);
+        Listener again = stage.listen(Cast.RIVERSIDE, "?cursor=" + beginning);
+        until(() -> committed(again) == 2);
         again.close();
     }
 
     /** As after a power failure: what comes anew has the places of what was told and lost. */
     @Test
     void whoeverHeardWhatTheLogHasLostHearsWhatComesInItsPlace() throws Exception {
-        Listener live = Listener.of(stage, stage.token(Cast.RIVERSIDE), "?cursor=now");
-        await().until(() -> live.messages("subscribed").size() == 1);
+        Listener live = stage.listen(Cast.RIVERSIDE, "?cursor=now");
+        until(() -> live.messages("subscribed").size() == 1);
         commit(1);
         DiskCopy before = stage.brokerDisk();
         commit(2);
-        await().until(() -> committed(live) == 3);
+        until(() -> committed(live) == 3);
         String cursor = live.cursorAfter(live.events().size());
 
         stage.restartBroker(before);
         commit(3);
 
-        await().until(() -> committed(live) == 6);
-        Listener again = Listener.of(stage, stage.token(Cast.RIVERSIDE), "?cursor=" + cursor);
-        await().until(() -> committed(again) == 3);
+        until(() -> committed(live) == 6);
+        Listener again = stage.listen(Cast.RIVERSIDE, "?cursor=" + cursor);
+        until(() -> committed(again) == 3);
         live.close();
         again.close();
     }
@@ -141,13 +133,11 @@ class HardTimesIT {
 
     @Test
     void anEventSourceThatComesBackTooLateIsToldWhatIsMissing() throws Exception {
-        String ticket = new JsonObject(Http.post(stage, "/v1/tickets", stage.token(Cast.RIVERSIDE))
-                        .body())
-                .getString("ticket");
+        String ticket = stage.ticket(Cast.RIVERSIDE);
         String address = "/v1/events?ticket=" + ticket;
         String place;
         try (EventSource source = EventSource.open(stage, address)) {
-            await().until(() -> !source.messages().isEmpty());
+            until(() -> !source.messages().isEmpty());
             place = source.messages().get(0).lastEventId();
         }
         commit(1);
@@ -158,7 +148,7 @@ class HardTimesIT {
         stage.restart(20_000, IMPATIENT);
 
         try (EventSource late = EventSource.open(stage, address, place)) {
-            await().until(() -> !late.data("gap").isEmpty() || late.refused() != 0);
+            until(() -> !late.data("gap").isEmpty() || late.refused() != 0);
 
             assertThat(late.refused()).isZero();
             assertThat(late.data("gap").get(0)).contains("answers");
@@ -167,8 +157,8 @@ class HardTimesIT {
 
     @Test
     void aStopSendsStreamsAwayAndDoesNotWaitForThem() throws Exception {
-        Listener listener = Listener.of(stage, stage.token(Cast.RIVERSIDE), "?cursor=now");
-        await().until(() -> stage.websockets() == 1);
+        Listener listener = stage.listen(Cast.RIVERSIDE, "?cursor=now");
+        until(() -> stage.websockets() == 1);
 
         stage.restart(20_000, IMPATIENT);
 
@@ -176,10 +166,6 @@ class HardTimesIT {
     }
 
     private void commit(int changes) {
-        List<Proposal> proposals = new ArrayList<>();
-        for (int i = 0; i < changes; i++) {
-            proposals.add(play.propose(play.card(3), Section.MEDICAL, Cast.RIVERSIDE));
-        }
-        stage.commit(play, proposals, Cast.ST_MARY, Cast.NORTHSTAR);
+        stage.commit(play, 3, changes);
     }
 }

@@ -1,14 +1,14 @@
 package health.countersign.notification;
 
+import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.notification.webhook.SubscriptionsApi;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -33,15 +33,11 @@ record Hooks(Stage stage, OrganizationId organization) {
     }
 
     List<JsonObject> deliveries(String path, String state) throws Exception {
-        return list(get(path + "/deliveries?state=" + state), "deliveries");
-    }
-
-    static List<JsonObject> list(JsonObject holder, String name) {
-        return holder.getJsonArray(name).stream().map(JsonObject.class::cast).toList();
+        return objects(get(path + "/deliveries?state=" + state), "/deliveries");
     }
 
     void deleteAll() throws Exception {
-        for (JsonObject subscription : list(get(ALL), "subscriptions")) {
+        for (JsonObject subscription : objects(get(ALL), "/subscriptions")) {
             send("DELETE", ALL + "/" + subscription.getString("id"), null, 204);
         }
     }
@@ -55,10 +51,9 @@ record Hooks(Stage stage, OrganizationId organization) {
         if (headers.length > 0) {
             request.headers(headers);
         }
-        HttpResponse<String> answer = await().pollDelay(Duration.ZERO)
-                .until(
-                        () -> Http.client().send(request.build(), HttpResponse.BodyHandlers.ofString()),
-                        got -> got.statusCode() < 503);
+        HttpResponse<String> answer = until(
+                () -> Http.client().send(request.build(), HttpResponse.BodyHandlers.ofString()),
+                got -> got.statusCode() < 503);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
         return status == 204
                 ? new JsonObject()

@@ -1,5 +1,6 @@
 package health.countersign.notification;
 
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.http.UpgradeRejectedException;
@@ -45,7 +46,7 @@ final class Listener {
                 new WebSocketConnectOptions().setHost("127.0.0.1").setPort(port).setURI("/v1/stream" + query);
         headers.forEach(options::putHeader);
         WebSocketClient client = stage.vertx().createWebSocketClient();
-        return Stage.await(client.connect(options).map(Listener::new));
+        return await(client.connect(options).map(Listener::new));
     }
 
     static Listener of(Stage stage, String token, String query) {
@@ -53,7 +54,7 @@ final class Listener {
     }
 
     void send(JsonObject message) {
-        Stage.await(socket.writeTextMessage(message.encode()));
+        await(socket.writeTextMessage(message.encode()));
     }
 
     WebSocket socket() {
@@ -88,6 +89,6 @@ final class Listener {
     }
 
     void close() {
-        Stage.await(socket.close());
+        await(socket.close());
     }
 }

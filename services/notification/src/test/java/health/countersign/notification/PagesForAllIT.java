@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.assertions.LocatorAssertions.IsVisibleOptions;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.platform.http.Chromium;
@@ -12,7 +11,7 @@ import health.countersign.platform.http.Keyboard;
 import health.countersign.platform.log.Topic;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,28 +19,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whether people can use the service's pages who see little, or have no mouse, or a phone. */
 class PagesForAllIT {
-    private static final double PATIENCE_MILLIS = 60_000;
 
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static Stage stage;
+
+    @AutoClose
     private static Chromium chromium;
 
     @BeforeAll
     static void start() throws IOException {
         chromium = Chromium.start();
         stage = Stage.start(directory, 10_000, Stage.USUAL);
-    }
-
-    @AfterAll
-    static void stop() {
-        if (stage != null) {
-            stage.close();
-        }
-        if (chromium != null) {
-            chromium.close();
-        }
     }
 
     @ParameterizedTest
@@ -89,6 +80,6 @@ class PagesForAllIT {
     }
 
     private static void see(Page page, String what) {
-        assertThat(page.locator(what).first()).isVisible(new IsVisibleOptions().setTimeout(PATIENCE_MILLIS));
+        assertThat(page.locator(what).first()).isVisible();
     }
 }

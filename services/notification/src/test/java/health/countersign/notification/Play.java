@@ -77,6 +77,11 @@ public final class Play {
         return card.lane(Cast.LANES) == lane ? card : card(lane);
     }
 
+    /** Of Riverside, on a new card of a lane. */
+    public Proposal medical(int lane) {
+        return propose(card(lane), Section.MEDICAL, Cast.RIVERSIDE);
+    }
+
     public Proposal propose(CardId card, Section section, OrganizationId author) {
         return propose(card, section, author, Parties.ALL);
     }

@@ -1,7 +1,8 @@
 package health.countersign.notification;
 
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.standardwebhooks.Webhook;
 import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
@@ -48,7 +49,7 @@ final class Receiver {
     /** @param answer the status for an event; 429 comes with a {@code Retry-After} of an hour */
     Receiver(Vertx vertx, Function<JsonObject, Integer> answer) {
         this.answer = answer;
-        this.server = Stage.await(vertx.createHttpServer()
+        this.server = await(vertx.createHttpServer()
                 .requestHandler(request -> request.body().onSuccess(body -> receive(request, body.toString())))
                 .listen(0, "127.0.0.1"));
     }
@@ -109,7 +110,7 @@ final class Receiver {
 
     /** Waits for so many. */
     List<JsonObject> accepted(int count) {
-        await().until(() -> accepted().size() >= count);
+        until(() -> accepted().size() >= count);
         List<JsonObject> events = accepted();
         for (JsonObject event : events) {
             assertThat(

@@ -1,19 +1,15 @@
 package health.countersign.notification;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import health.countersign.domain.Proposal;
-import health.countersign.domain.Section;
 import health.countersign.platform.log.Topic;
 import health.countersign.processes.LongCampaign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +25,9 @@ class RestartIT {
     @TempDir
     Path directory;
 
+    @AutoClose
     private Stage stage;
+
     private Play play;
     private List<String> early;
 
@@ -37,32 +35,27 @@ class RestartIT {
     void forgetAnEarlyChangeInASmallWindow() throws IOException {
         stage = Stage.start(directory, 1_000, Stage.USUAL);
         play = new Play(stage.cast(), 1);
-        Listener listener = listen("?own=true");
+        Listener listener = stage.listen(Cast.RIVERSIDE, "?own=true");
         commit(1);
-        await().until(() -> listener.ids().size() == STEPS);
+        until(() -> listener.ids().size() == STEPS);
         early = List.copyOf(listener.ids());
         for (int changes = 0; changes < LATER; changes += 34) {
             commit(34);
         }
-        await().until(() -> listener.ids().size() == STEPS * (1 + LATER));
+        until(() -> listener.ids().size() == STEPS * (1 + LATER));
         listener.close();
-    }
-
-    @AfterEach
-    void stop() {
-        stage.close();
     }
 
     @Test
     void onlyWhoWantsTheOldestReadsIt() {
         stage.restart(20_000, Stage.USUAL);
 
-        Listener recent = listen("?cursor=recent");
-        Listener all = listen("?cursor=start");
+        Listener recent = stage.listen(Cast.RIVERSIDE, "?cursor=recent");
+        Listener all = stage.listen(Cast.RIVERSIDE, "?cursor=start");
 
-        await().atMost(120, TimeUnit.SECONDS).until(() -> all.ids().size() >= STEPS * (1 + LATER));
+        until(() -> all.ids().size() >= STEPS * (1 + LATER));
         assertThat(all.ids()).containsSubsequence(early).doesNotHaveDuplicates();
-        await().until(() -> recent.ids().size() >= 1_000);
+        until(() -> recent.ids().size() >= 1_000);
         assertThat(recent.ids()).doesNotContainAnyElementsOf(early).doesNotHaveDuplicates();
     }
 
@@ -73,9 +66,9 @@ class RestartIT {
             stage.forget(Topic.ANSWERS, lane);
         }
 
-        Listener all = listen("?cursor=start");
+        Listener all = stage.listen(Cast.RIVERSIDE, "?cursor=start");
 
-        await().atMost(120, TimeUnit.SECONDS).until(() -> all.ids().contains(early.get(0)));
+        until(() -> all.ids().contains(early.get(0)));
     }
 
     @Test
@@ -86,19 +79,11 @@ class RestartIT {
 
         stage.restart(20_000, Stage.USUAL, () -> Files.writeString(note, "damaged"));
 
-        Listener recent = listen("?cursor=recent");
-        await().atMost(120, TimeUnit.SECONDS).until(() -> recent.ids().containsAll(early));
-    }
-
-    private Listener listen(String query) {
-        return Listener.of(stage, stage.token(Cast.RIVERSIDE), query);
+        Listener recent = stage.listen(Cast.RIVERSIDE, "?cursor=recent");
+        until(() -> recent.ids().containsAll(early));
     }
 
     private void commit(int changes) {
-        List<Proposal> proposals = new ArrayList<>();
-        for (int i = 0; i < changes; i++) {
-            proposals.add(play.propose(play.card(1), Section.MEDICAL, Cast.RIVERSIDE));
-        }
-        stage.commit(play, proposals, Cast.ST_MARY, Cast.NORTHSTAR);
+        stage.commit(play, 1, changes);
     }
 }

@@ -9,9 +9,11 @@ import health.countersign.notification.event.Notification;
 import health.countersign.notification.log.Telling;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("campaign")
 class ResumeTest {
     private static final Cast CAST = new Cast();
     private static final CursorCodec CURSORS = new CursorCodec(new byte[32], "consortium", "log", Cast.LANES);

@@ -5,7 +5,6 @@ import health.countersign.domain.Event;
 import health.countersign.domain.Event.BatchDrafted;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
-import health.countersign.domain.Section;
 import health.countersign.ledger.Draft;
 import health.countersign.notification.event.Fact;
 import health.countersign.notification.event.Flow;
@@ -63,7 +62,7 @@ public final class Script {
     }
 
     private void change(List<Proposal> endorsed) {
-        Proposal proposal = play.propose(play.card(LANE), Section.MEDICAL, Cast.RIVERSIDE);
+        Proposal proposal = play.medical(LANE);
         write(Topic.PROPOSALS, play.submitted(proposal));
         if (play.random().nextInt(5) == 0) {
             write(Topic.ANSWERS, play.refused(proposal, Cast.ST_MARY, "encounter-outside", ""));

@@ -1,5 +1,9 @@
 package health.countersign.notification;
 
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Event;
 import health.countersign.domain.OrganizationId;
@@ -11,8 +15,8 @@ import health.countersign.ledger.Draft;
 import health.countersign.notification.NotificationSettings.StreamSettings;
 import health.countersign.notification.webhook.WebhookSettings;
 import health.countersign.platform.Platform;
-import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.LocalIssuer;
+import health.countersign.platform.auth.Pinned;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.KafkaSettings;
@@ -27,8 +31,10 @@ import health.countersign.platform.settings.Settings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +51,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
-import org.awaitility.Awaitility;
 
 /** A real broker and the notification service on it, for tests that produce the events themselves. */
 final class Stage implements AutoCloseable {
@@ -53,11 +58,6 @@ final class Stage implements AutoCloseable {
     static final StreamSettings USUAL = Settings.of(StreamSettings.class, Map.of());
 
     private static final String AUDIENCE = "countersign";
-
-    static {
-        // A busy machine may need long for what takes a moment.
-        Awaitility.setDefaultTimeout(Duration.ofMinutes(2));
-    }
 
     static final String CURSOR_KEY = "0123456789abcdef0123456789abcdef";
 
@@ -107,7 +107,7 @@ final class Stage implements AutoCloseable {
                 new ManagementSettings("127.0.0.1", 0),
                 new LogSettings(LogSettings.Format.CONSOLE, LogSettings.Level.INFO),
                 Settings.of(HttpSettings.class, Map.of("port", port)),
-                auth(),
+                Pinned.auth(AUDIENCE, "http://issuer.local", directory.resolve("jwks.json")),
                 kafka(),
                 directory.resolve("consortium.json"),
                 Optional.of(directory.resolve("catalogue.json")),
@@ -140,15 +140,6 @@ final class Stage implements AutoCloseable {
 
     String brokers() {
         return broker.bootstrapServers();
-    }
-
-    private AuthSettings auth() {
-        Map<String, Object> issuer = Map.of(
-                "issuer",
-                "http://issuer.local",
-                "jwks",
-                directory.resolve("jwks.json").toString());
-        return Settings.of(AuthSettings.class, Map.of("audience", AUDIENCE, "issuers", Map.of("local", issuer)));
     }
 
     /** Something that may fail. */
@@ -192,8 +183,7 @@ final class Stage implements AutoCloseable {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
             List<String> topics = Arrays.stream(Topic.values()).map(Topic::wire).toList();
             admin.deleteTopics(topics).all().get(120, TimeUnit.SECONDS);
-            Awaitility.await()
-                    .until(() -> admin.listTopics().names().get().stream().noneMatch(topics::contains));
+            until(() -> admin.listTopics().names().get().stream().noneMatch(topics::contains));
         }
     }
 
@@ -248,6 +238,28 @@ final class Stage implements AutoCloseable {
         return issuer.issue(AUDIENCE, organization, "test", scopes);
     }
 
+    /** What a member is told at a path. */
+    JsonObject read(OrganizationId organization, String path) throws Exception {
+        HttpResponse<String> answer = Http.get(this, path, token(organization));
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        return new JsonObject(answer.body());
+    }
+
+    String ticket(OrganizationId organization) throws Exception {
+        return new JsonObject(
+                        Http.post(this, "/v1/tickets", token(organization)).body())
+                .getString("ticket");
+    }
+
+    Listener listen(OrganizationId organization, String query) {
+        return Listener.of(this, token(organization), query);
+    }
+
+    /** Appends the lives of so many medical changes of a lane, in one batch. */
+    void commit(Play play, int lane, int changes) {
+        commit(play, Stream.generate(() -> play.medical(lane)).limit(changes).toList(), Cast.ST_MARY, Cast.NORTHSTAR);
+    }
+
     Position append(Topic topic, int lane, Event... events) {
         return await(log.append(topic, lane, Integer.toString(lane), List.of(events)));
     }
@@ -277,14 +289,6 @@ final class Stage implements AutoCloseable {
             append(Topic.SEALS, lane, play.sealed(draft, sealing));
         }
         proposals.forEach(proposal -> append(Topic.OUTCOMES, lane, play.committed(proposal, draft)));
-    }
-
-    static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage().toCompletableFuture().get(120, TimeUnit.SECONDS);
-        } catch (Exception e) {
-            throw new AssertionError("it did not happen", e);
-        }
     }
 
     /** A broker that outlives its directory ends the whole JVM, so it is closed whatever else fails. */

@@ -1,8 +1,9 @@
 package health.countersign.notification;
 
+import static health.countersign.platform.http.JsonText.objectAt;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.Event;
 import health.countersign.domain.OrganizationId;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ class StreamIT {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static Stage stage;
 
     private final Play play = new Play(stage.cast(), System.identityHashCode(this));
@@ -38,11 +40,6 @@ class StreamIT {
         stage = Stage.start(directory, 1_000, Stage.USUAL);
     }
 
-    @AfterAll
-    static void stop() {
-        stage.close();
-    }
-
     @Test
     void theWholeLifeOfAChangeIsToldInOrder() {
         Proposal proposal = propose(Section.MEDICAL, Cast.RIVERSIDE);
@@ -50,7 +47,7 @@ class StreamIT {
 
         stage.commit(play, List.of(proposal), Cast.ST_MARY, Cast.NORTHSTAR);
 
-        await().until(() -> listener.ids().size() == 6);
+        until(() -> listener.ids().size() == 6);
         assertThat(listener.events())
                 .extracting(event -> Step.of(event.getString("type")).orElseThrow())
                 .startsWith(Step.SUBMITTED)
@@ -76,12 +73,8 @@ class StreamIT {
         append(Topic.PROPOSALS, proposal, play.submitted(proposal));
         append(Topic.ANSWERS, proposal, play.refused(proposal, Cast.ST_MARY, "encounter-outside", "/entries/0"));
 
-        await().until(() -> !listener.ids().isEmpty());
-        JsonObject reason = listener.events()
-                .get(0)
-                .getJsonObject("data")
-                .getJsonArray("reasons")
-                .getJsonObject(0);
+        until(() -> !listener.ids().isEmpty());
+        JsonObject reason = objectAt(listener.events().get(0), "/data/reasons/0");
         assertThat(reason.getMap())
                 .containsEntry("code", "encounter-outside")
                 .containsEntry("pointer", "/entries/0")
@@ -97,25 +90,22 @@ class StreamIT {
         append(Topic.ANSWERS, proposal, play.forged(proposal, Cast.NORTHSTAR, Cast.MERIDIAN));
         append(Topic.ANSWERS, proposal, play.approved(proposal, Cast.MERIDIAN));
 
-        await().until(() -> listener.ids().size() == 2);
+        until(() -> listener.ids().size() == 2);
         assertThat(listener.ids().get(1)).endsWith("/approved/meridian");
     }
 
     @Test
     void aStreamGoesOnFromAnyCursorWithoutLossAndAcrossARestart() {
-        List<Proposal> proposals = new ArrayList<>();
-        for (int i = 0; i < 5; i++) {
-            proposals.add(play.propose(play.card(1), Section.MEDICAL, Cast.RIVERSIDE));
-        }
+
         Listener first = listen(Cast.RIVERSIDE, "?own=true");
-        stage.commit(play, proposals, Cast.ST_MARY, Cast.NORTHSTAR);
-        await().until(() -> first.ids().size() == 30);
+        stage.commit(play, 1, 5);
+        until(() -> first.ids().size() == 30);
 
         stage.restart(1_000, Stage.USUAL);
 
         for (int cut : List.of(1, 7, 16, 25, 29)) {
             Listener second = listen(Cast.RIVERSIDE, "?own=true&cursor=" + first.cursorAfter(cut));
-            await().until(() -> second.ids().size() >= 30 - cut);
+            until(() -> second.ids().size() >= 30 - cut);
             List<String> all = new ArrayList<>(first.ids().subList(0, cut));
             all.addAll(second.ids());
             assertThat(all).containsExactlyInAnyOrderElementsOf(first.ids());
@@ -132,7 +122,7 @@ class StreamIT {
         Proposal early = propose(Section.MEDICAL, Cast.LAKESIDE);
         Listener first = listen(Cast.LAKESIDE, "?own=true");
         stage.commit(play, List.of(early), Cast.ST_MARY, Cast.NORTHSTAR);
-        await().until(() -> first.ids().size() == 6);
+        until(() -> first.ids().size() == 6);
         for (int i = 0; i < 6; i++) {
             List<Proposal> many = new ArrayList<>();
             for (int j = 0; j < 40; j++) {
@@ -143,7 +133,7 @@ class StreamIT {
 
         Listener second = listen(Cast.LAKESIDE, "?cursor=" + first.cursorAfter(2));
 
-        await().atMost(120, TimeUnit.SECONDS).until(() -> second.ids().size() >= 4 + 6 * 40 * 6);
+        until(() -> second.ids().size() >= 4 + 6 * 40 * 6);
         assertThat(second.ids()).containsSubsequence(first.ids().subList(2, 6));
         assertThat(second.ids()).doesNotHaveDuplicates();
     }
@@ -154,11 +144,11 @@ class StreamIT {
         Listener listener = listen(Cast.MERIDIAN, "");
         listener.send(subscribe("all", new JsonObject()));
         listener.send(subscribe("outcomes", new JsonObject().put("types", new JsonArray().add("committed"))));
-        await().until(() -> listener.messages("subscribed").size() == 2);
+        until(() -> listener.messages("subscribed").size() == 2);
 
         stage.commit(play, List.of(proposal), Cast.NORTHSTAR, Cast.ST_MARY);
 
-        await().until(() -> listener.events().stream()
+        until(() -> listener.events().stream()
                         .filter(event -> event.getString("id").endsWith("/committed"))
                         .count()
                 == 2);
@@ -174,13 +164,13 @@ class StreamIT {
         Proposal proposal = propose(Section.MEDICAL, Cast.RIVERSIDE);
         Listener listener = listen(Cast.RIVERSIDE, "");
         listener.send(subscribe("a", new JsonObject().put("own", true)).put("window", 4));
-        await().until(() -> listener.messages("subscribed").size() == 1);
+        until(() -> listener.messages("subscribed").size() == 1);
 
         stage.commit(play, List.of(proposal), Cast.ST_MARY, Cast.NORTHSTAR);
-        await().until(() -> listener.ids().size() == 4);
+        until(() -> listener.ids().size() == 4);
         listener.send(new JsonObject().put("type", "ack").put("id", "a").put("cursor", listener.cursorAfter(2)));
 
-        await().until(() -> listener.ids().size() == 6);
+        until(() -> listener.ids().size() == 6);
     }
 
     @Test
@@ -211,7 +201,7 @@ class StreamIT {
         Listener first = Listener.connect(stage, query, Map.of());
         Listener second = Listener.connect(stage, query, Map.of());
 
-        await().until(() -> first.messages("subscribed").size() == 1);
+        until(() -> first.messages("subscribed").size() == 1);
         assertThat(second.closed().get(120, TimeUnit.SECONDS)).isEqualTo((short) 4401);
     }
 
@@ -229,7 +219,7 @@ class StreamIT {
         for (String query : List.of("?sections=dental", "?organizations=nobody", "?types=eaten", "?cursor=AAAA")) {
             Listener listener = listen(Cast.RIVERSIDE, query);
 
-            await().until(() -> listener.messages("refused").size() == 1);
+            until(() -> listener.messages("refused").size() == 1);
             assertThat(listener.messages("subscribed")).isEmpty();
         }
     }
@@ -239,9 +229,9 @@ class StreamIT {
     }
 
     private static Listener listen(OrganizationId organization, String query) {
-        Listener listener = Listener.of(stage, stage.token(organization), query);
+        Listener listener = stage.listen(organization, query);
         if (!query.isEmpty()) {
-            await().until(() -> !listener.messages("subscribed").isEmpty()
+            until(() -> !listener.messages("subscribed").isEmpty()
                     || !listener.messages("refused").isEmpty());
         }
         return listener;

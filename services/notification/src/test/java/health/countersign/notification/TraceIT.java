@@ -1,7 +1,8 @@
 package health.countersign.notification;
 
+import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
@@ -11,11 +12,10 @@ import health.countersign.platform.log.Topic;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +25,7 @@ class TraceIT {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static Stage stage;
 
     private final Play play = new Play(stage.cast(), System.identityHashCode(this));
@@ -34,17 +35,13 @@ class TraceIT {
         stage = Stage.start(directory, 1_000, Stage.USUAL);
     }
 
-    @AfterAll
-    static void stop() {
-        stage.close();
-    }
-
     @Test
     void aChangeAndItsTransactionLeadToEachStepAndWhoHeardOfIt() throws Exception {
-        Proposal proposal = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
-        Listener listener = listen(Cast.LAKESIDE, "?cards=" + proposal.header().card());
+        Proposal proposal = play.medical(0);
+        Listener listener =
+                stage.listen(Cast.LAKESIDE, "?cards=" + proposal.header().card());
         stage.commit(play, List.of(proposal), Cast.ST_MARY, Cast.NORTHSTAR);
-        await().until(() -> listener.ids().size() == 6);
+        until(() -> listener.ids().size() == 6);
 
         JsonArray steps = trace(Cast.RIVERSIDE, proposal.id().hex());
 
@@ -72,7 +69,7 @@ class TraceIT {
         Parties parties = Parties.of(List.of(Cast.RIVERSIDE, Cast.LAKESIDE, Cast.MERIDIAN));
         Proposal proposal = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE, parties);
         stage.append(Topic.PROPOSALS, 0, play.submitted(proposal));
-        await().until(() -> !trace(Cast.LAKESIDE, proposal.id().hex()).isEmpty());
+        until(() -> !trace(Cast.LAKESIDE, proposal.id().hex()).isEmpty());
 
         assertThat(trace(Cast.NORTHSTAR, proposal.id().hex())).isEmpty();
         assertThat(Http.get(stage, "/v1/trace/x", null).statusCode()).isEqualTo(401);
@@ -80,34 +77,33 @@ class TraceIT {
 
     @Test
     void aStreamBeginsAtATime() throws Exception {
-        Proposal before = play.propose(play.card(1), Section.MEDICAL, Cast.RIVERSIDE);
-        Proposal after = play.propose(play.card(1), Section.MEDICAL, Cast.RIVERSIDE);
+        Proposal before = play.medical(1);
+        Proposal after = play.medical(1);
         stage.append(Topic.PROPOSALS, 1, play.submitted(before));
-        await().until(() -> !trace(Cast.RIVERSIDE, before.id().hex()).isEmpty());
+        until(() -> !trace(Cast.RIVERSIDE, before.id().hex()).isEmpty());
         Instant first = events(trace(Cast.RIVERSIDE, before.id().hex())).get(0).getInstant("time");
-        await().until(() -> Instant.now().isAfter(first.plusMillis(5)));
+        until(() -> Instant.now().isAfter(first.plusMillis(5)));
         stage.append(Topic.PROPOSALS, 1, play.submitted(after));
 
         String cards =
                 "&cards=%s,%s".formatted(before.header().card(), after.header().card());
-        Listener listener = listen(Cast.RIVERSIDE, "?cursor=" + first.plusMillis(1) + cards);
-        await().until(() -> !listener.ids().isEmpty());
+        Listener listener = stage.listen(Cast.RIVERSIDE, "?cursor=" + first.plusMillis(1) + cards);
+        until(() -> !listener.ids().isEmpty());
         assertThat(listener.ids()).containsExactly(after.id().hex() + "/submitted");
-        await().until(() ->
-                listener.messages("heartbeat").stream().anyMatch(message -> message.getBoolean("caughtUp", false)));
+        until(() -> listener.messages("heartbeat").stream().anyMatch(message -> message.getBoolean("caughtUp", false)));
 
-        Listener exactly = listen(Cast.RIVERSIDE, "?cursor=" + first + cards);
-        await().until(() -> exactly.ids().size() == 2);
+        Listener exactly = stage.listen(Cast.RIVERSIDE, "?cursor=" + first + cards);
+        until(() -> exactly.ids().size() == 2);
         assertThat(exactly.ids()).startsWith(before.id().hex() + "/submitted");
     }
 
     @Test
     void eachMemberHasTheTimeWhenItWasLastHeard() throws Exception {
-        Proposal proposal = play.propose(play.card(2), Section.MEDICAL, Cast.RIVERSIDE);
+        Proposal proposal = play.medical(2);
         stage.append(Topic.PROPOSALS, 2, play.submitted(proposal));
         stage.append(Topic.ANSWERS, 2, play.approved(proposal, Cast.NORTHSTAR));
 
-        await().until(() -> trace(Cast.RIVERSIDE, proposal.id().hex()).size() == 2);
+        until(() -> trace(Cast.RIVERSIDE, proposal.id().hex()).size() == 2);
 
         JsonArray steps = trace(Cast.RIVERSIDE, proposal.id().hex());
         assertThat(heard("northstar"))
@@ -115,25 +111,16 @@ class TraceIT {
                 .isAfterOrEqualTo(heard("riverside"));
     }
 
-    private static Listener listen(OrganizationId organization, String query) {
-        return Listener.of(stage, stage.token(organization), query);
-    }
-
     private static Instant heard(String organization) throws Exception {
-        return new JsonObject(Http.get(stage, "/v1/consortium", stage.token(Cast.RIVERSIDE))
-                        .body())
-                .getJsonArray("organizations").stream()
-                        .map(JsonObject.class::cast)
-                        .filter(member -> member.getString("id").equals(organization))
-                        .findFirst()
-                        .orElseThrow()
-                        .getInstant("lastHeard");
+        return objects(stage.read(Cast.RIVERSIDE, "/v1/consortium"), "/organizations").stream()
+                .filter(member -> member.getString("id").equals(organization))
+                .findFirst()
+                .orElseThrow()
+                .getInstant("lastHeard");
     }
 
     private static JsonArray trace(OrganizationId organization, String id) throws Exception {
-        HttpResponse<String> answer = Http.get(stage, "/v1/trace/" + id, stage.token(organization));
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return new JsonObject(answer.body()).getJsonArray("steps");
+        return stage.read(organization, "/v1/trace/" + id).getJsonArray("steps");
     }
 
     private static List<JsonObject> events(JsonArray steps) {

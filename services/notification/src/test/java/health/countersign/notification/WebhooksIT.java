@@ -1,5 +1,9 @@
 package health.countersign.notification;
 
+import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.platform.http.JsonText.objects;
+import static health.countersign.processes.Eventually.until;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +14,7 @@ import health.countersign.domain.Section;
 import health.countersign.notification.event.Flow;
 import health.countersign.notification.webhook.WebhookSettings;
 import health.countersign.platform.access.AccessPlan;
+import health.countersign.platform.log.LogContents;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.settings.Settings;
 import io.vertx.core.json.JsonObject;
@@ -28,14 +33,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,7 +66,9 @@ class WebhooksIT {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static Stage stage;
+
     private static Play play;
     private static Hooks hooks;
 
@@ -83,11 +86,6 @@ class WebhooksIT {
     void forget() throws Exception {
         stage.setClock(Duration.ZERO);
         hooks.deleteAll();
-    }
-
-    @AfterAll
-    static void stop() {
-        stage.close();
     }
 
     @Test
@@ -137,7 +135,7 @@ class WebhooksIT {
                 live.takeByWebsocket(child.port(), all);
                 socket.takeByWebsocket(child.port(), 25);
                 sse.takeBySse(child.port(), 33);
-                await().until(() -> receiver.posts().size() > 20);
+                until(() -> receiver.posts().size() > 20);
                 child.kill();
                 receiver.answer(event -> 204);
             });
@@ -145,7 +143,7 @@ class WebhooksIT {
         socket.takeByWebsocket(stage.port(), all - 25);
         sse.takeBySse(stage.port(), all - 33);
 
-        await().until(() -> receiver.accepted().stream().distinct().count() == all);
+        until(() -> receiver.accepted().stream().distinct().count() == all);
         List<JsonObject> posted =
                 receiver.posts().stream().map(Receiver.Post::event).distinct().toList();
         assertThat(posted.stream().map(WebhooksIT::sequence).sorted())
@@ -183,7 +181,7 @@ class WebhooksIT {
         Receiver receiver = receiver(event -> 204);
         String path = hooks.create(Hooks.to(receiver));
         change(play.card());
-        await().until(() -> hooks.deliveries(path, "ended").size() == STEPS);
+        until(() -> hooks.deliveries(path, "ended").size() == STEPS);
         Map<String, Object> config = Map.of("bootstrap.servers", stage.brokers(), "transactional.id", TOPIC);
         try (var other = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
             other.initTransactions();
@@ -216,13 +214,13 @@ class WebhooksIT {
 
         assertThat(good.accepted(20 * STEPS)).hasSize(20 * STEPS);
         assertThat(choosy.accepted(19 * STEPS)).noneMatch(held);
-        await().until(() -> silent.posts().size() == 16 && hooks.get(full).getInteger("pending") == 100);
-        await().until(() -> hooks.deliveries(path, "pending").stream().anyMatch(row -> attempts(row) == 3));
+        until(() -> silent.posts().size() == 16 && hooks.get(full).getInteger("pending") == 100);
+        until(() -> hooks.deliveries(path, "pending").stream().anyMatch(row -> attempts(row) == 3));
         choosy.answer(event -> 204);
         hooks.send("POST", path + "/resume", null, 202);
         assertThat(byCard(choosy.accepted(20 * STEPS), WebhooksIT::id))
                 .isEqualTo(byCard(good.accepted(), WebhooksIT::id));
-        await().until(() -> slow.answerAtLast() == 20 * STEPS);
+        until(() -> slow.answerAtLast() == 20 * STEPS);
         assertThat(byCard(slow.posts().stream().map(Receiver.Post::event).toList(), WebhooksIT::id))
                 .isEqualTo(byCard(good.accepted(), WebhooksIT::id));
     }
@@ -280,7 +278,7 @@ class WebhooksIT {
         Receiver receiver = receiver(event -> 410);
         String path = hooks.create(commits(receiver));
         change(play.card(0));
-        await().until(() -> hooks.get(path).containsKey("disabled"));
+        until(() -> hooks.get(path).containsKey("disabled"));
         assertThat(hooks.get(path).getJsonObject("disabled").getString("reason"))
                 .isEqualTo("gone");
         assertThat(receiver.posts()).hasSize(1);
@@ -306,16 +304,17 @@ class WebhooksIT {
         CardId card = play.card();
         IntStream.range(0, 4).forEach(round -> change(card));
         List<JsonObject> first = receiver.accepted(4);
-        JsonObject range = new JsonObject()
-                .put("from", first.get(1).getString("time"))
-                .put("until", first.get(3).getString("time"));
+        JsonObject range = json(
+                "{from: ?, until: ?}",
+                first.get(1).getString("time"),
+                first.get(3).getString("time"));
 
         String replay = hooks.send("POST", path + "/replays", range, 202).getString("id");
 
         List<JsonObject> again = receiver.accepted(6).subList(4, 6);
         assertThat(again).extracting(WebhooksIT::id).containsExactly(id(first.get(1)), id(first.get(2)));
         assertThat(again).extracting(event -> event.getString("replayid")).containsOnly(replay);
-        await().until(() -> hooks.get(path).getJsonArray("replays").isEmpty());
+        until(() -> hooks.get(path).getJsonArray("replays").isEmpty());
         assertThat(hooks.deliveries(path, "all").get(0).getLong("number")).isEqualTo(6);
         hooks.send("POST", path + "/replays", new JsonObject().put("from", "2001-01-01T00:00:00+01:00"), 410);
     }
@@ -334,7 +333,7 @@ class WebhooksIT {
         JsonObject row = await().until(() -> hooks.deliveries(path, "ended"), rows -> !rows.isEmpty())
                 .get(0);
         assertThat(row.getString("state")).isEqualTo("delivered");
-        assertThat(Hooks.list(row, "attempts").get(0).getInteger("status")).isEqualTo(204);
+        assertThat(objects(row, "/attempts").get(0).getInteger("status")).isEqualTo(204);
     }
 
     @Test
@@ -346,7 +345,7 @@ class WebhooksIT {
 
         change(play.card());
 
-        assertThat(Hooks.list(failed(path, 3), "attempts"))
+        assertThat(objects(failed(path, 3), "/attempts"))
                 .extracting(attempt -> attempt.getString("error"))
                 .containsOnly("address-refused");
     }
@@ -420,22 +419,14 @@ class WebhooksIT {
         assertThat(stored(id)).hasSize(3);
         assertThat(stored(id).toString()).doesNotContain(card.value(), Hooks.HOST, "whsec_", "committed");
         hooks.send("DELETE", path, null, 204);
-        await().until(() -> stored(id).isEmpty());
+        until(() -> stored(id).isEmpty());
     }
 
     /** The latest value of each key of a subscription. */
     private static Map<String, String> stored(String id) {
         Map<String, String> rows = new HashMap<>();
-        TopicPartition partition = new TopicPartition(TOPIC, 0);
-        Map<String, Object> config = Map.of("bootstrap.servers", stage.brokers(), "auto.offset.reset", "earliest");
-        try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
-            consumer.assign(List.of(partition));
-            long end = consumer.endOffsets(List.of(partition)).get(partition);
-            while (consumer.position(partition) < end) {
-                for (ConsumerRecord<String, String> row : consumer.poll(Duration.ofSeconds(1))) {
-                    rows.put(row.key(), row.value());
-                }
-            }
+        for (var row : LogContents.records(Map.of("bootstrap.servers", stage.brokers()), TOPIC::equals)) {
+            rows.put(new String(row.key(), UTF_8), row.value() == null ? null : new String(row.value(), UTF_8));
         }
         rows.entrySet().removeIf(row -> row.getValue() == null || !row.getKey().contains(id));
         return rows;
@@ -470,10 +461,9 @@ class WebhooksIT {
         Proposal proposal = play.propose(card, Section.IDENTITY, Cast.ST_MARY);
         stage.commit(play, List.of(proposal), Cast.LAKESIDE, Cast.MERIDIAN);
         String id = proposal.id().hex() + "/committed";
-        await().pollInterval(Duration.ofMillis(20))
-                .until(() -> Http.get(stage, "/v1/trace/" + proposal.id().hex(), stage.token(Cast.ST_MARY))
-                        .body()
-                        .contains(id));
+        until(() -> Http.get(stage, "/v1/trace/" + proposal.id().hex(), stage.token(Cast.ST_MARY))
+                .body()
+                .contains(id));
         return id;
     }
 

@@ -1,19 +1,13 @@
 package health.countersign.validator;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import health.countersign.processes.JavaProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import org.apache.commons.io.function.Uncheck;
 
 /** A validator in a process of its own, that can be killed at any moment. */
-final class ChildValidator {
-    private final Process process;
-
-    private ChildValidator(Process process) {
-        this.process = process;
-    }
+record ChildValidator(Process process) {
 
     /** Starts a validator with a state directory of this name; returns at once. */
     static ChildValidator start(Path directory, ValidatorSettings settings) {
@@ -34,37 +28,17 @@ final class ChildValidator {
                         settings.consortium());
         String name = settings.streams().directory().getFileName().toString();
         Path file = directory.resolve(name + ".yaml");
-        try {
-            Files.writeString(file, yaml, StandardCharsets.UTF_8);
-            Process process = new ProcessBuilder(List.of(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-Xmx256m",
-                            "-XX:TieredStopAtLevel=1",
-                            "-XX:+UseSerialGC",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            ValidatorMain.class.getName(),
-                            file.toString()))
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                            directory.resolve(name + ".log").toFile()))
-                    .start();
-            return new ChildValidator(process);
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        Uncheck.get(() -> Files.writeString(file, yaml));
+        List<String> options = List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+        ProcessBuilder program = new ProcessBuilder(
+                JavaProgram.command(ValidatorMain.class.getName(), options, List.of(file.toString())));
+        return new ChildValidator(Uncheck.get(program.redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve(name + ".log").toFile()))::start));
     }
 
     /** SIGKILL, and nothing of it is left when this returns. */
     void kill() {
-        try {
-            if (!process.destroyForcibly().waitFor(10, TimeUnit.SECONDS)) {
-                throw new AssertionError("a killed process lives on");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError(e);
-        }
+        process.destroyForcibly().onExit().join();
     }
 }

@@ -1,5 +1,7 @@
 package health.countersign.validator;
 
+import static health.countersign.processes.Eventually.await;
+
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topic;
 import io.vertx.core.Future;
@@ -107,7 +109,7 @@ final class ForgetfulLog {
 
     private <T> T admin(Function<Admin, KafkaFuture<T>> work) {
         try (Admin admin = Admin.create(kafka.common())) {
-            return Stage.await(Future.fromCompletionStage(work.apply(admin).toCompletionStage()));
+            return await(Future.fromCompletionStage(work.apply(admin).toCompletionStage()));
         }
     }
 }

@@ -1,5 +1,7 @@
 package health.countersign.validator;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.domain.Additions;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
@@ -17,6 +19,7 @@ import health.countersign.domain.Event.BatchDrafted;
 import health.countersign.domain.Finding;
 import health.countersign.domain.Header;
 import health.countersign.domain.KeyId;
+import health.countersign.domain.LaneOverlay;
 import health.countersign.domain.Nonce;
 import health.countersign.domain.Objection;
 import health.countersign.domain.Organization;
@@ -34,10 +37,13 @@ import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.ledger.Draft;
 import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.Epochs;
 import health.countersign.ledger.LaneTransactions;
 import health.countersign.ledger.SigningKey;
 import health.countersign.ledger.Transaction;
-import java.nio.charset.StandardCharsets;
+import health.countersign.validator.stream.LaneBoard;
+import health.countersign.validator.stream.LanePace;
+import health.countersign.validator.stream.LaneTopology;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,6 +55,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.streams.Topology;
 
 /** Five organizations with their keys, as an entitled test may have them, and what they say. */
 public final class Members {
@@ -131,7 +138,7 @@ public final class Members {
     }
 
     private static byte[] seed(String name) {
-        return Digest.of(name.getBytes(StandardCharsets.UTF_8)).bytes();
+        return Digest.of(name.getBytes(UTF_8)).bytes();
     }
 
     private static SigningKey key(String name) {
@@ -259,5 +266,17 @@ public final class Members {
 
     public Draft draft(BatchDrafted drafted) {
         return transactions.read(consortium, drafted.batch().lane(), drafted.transaction());
+    }
+
+    /** The topology of a validator to which nothing but the log tells of the ledger. */
+    public Topology topology(LanePace pace, LaneBoard board) {
+        Consortium consortium = consortium();
+        return LaneTopology.of(
+                consortium,
+                ED25519,
+                pace,
+                board,
+                lane -> LaneOverlay.genesis(lane, consortium.lanes().get(lane)),
+                new Epochs(consortium, ED25519));
     }
 }

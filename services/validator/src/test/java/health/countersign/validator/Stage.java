@@ -1,5 +1,8 @@
 package health.countersign.validator;
 
+import static health.countersign.processes.Eventually.await;
+import static org.awaitility.Awaitility.await;
+
 import health.countersign.domain.Batch;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CanonicalJson;
@@ -35,7 +38,6 @@ import health.countersign.validator.stream.StreamsSettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,10 +49,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import org.awaitility.Awaitility;
+import org.apache.commons.io.function.Uncheck;
 
 /** A real broker, a real ledger node behind a gate, and members who approve and seal whatever comes. */
 final class Stage implements AutoCloseable {
@@ -92,20 +91,8 @@ final class Stage implements AutoCloseable {
         await(log.readAll("sealers", TopicLane.all(Set.of(Topic.BATCHES, Topic.OUTCOMES), lanes), this::watch));
     }
 
-    static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            throw new AssertionError(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError(e);
-        }
-    }
-
     static void until(Callable<Boolean> condition) {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(PATIENCE_SECONDS))
+        await().atMost(Duration.ofSeconds(PATIENCE_SECONDS))
                 .pollInterval(Duration.ofMillis(10))
                 .until(condition);
     }
@@ -119,11 +106,8 @@ final class Stage implements AutoCloseable {
 
     ValidatorSettings settings(String name) {
         Path consortium = directory.resolve("consortium.json");
-        try {
-            Files.write(consortium, CanonicalJson.bytes(members.consortium().tree()));
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        Uncheck.get(() ->
+                Files.write(consortium, CanonicalJson.bytes(members.consortium().tree())));
         return new ValidatorSettings(
                 new ManagementSettings("127.0.0.1", 0),
                 new LogSettings(LogSettings.Format.CONSOLE, LogSettings.Level.WARN),

@@ -1,5 +1,6 @@
 package health.countersign.validator;
 
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Event.BatchCommitted;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,7 +52,7 @@ class ValidatorIT {
             Program program = stage.validator("one");
             commit(stage, 3);
             commit(stage, 3);
-            Stage.await(program.stop());
+            await(program.stop());
 
             stage.validator("one");
             commit(stage, 3);
@@ -80,7 +80,7 @@ class ValidatorIT {
             stage.awaitCommitted(before);
             List<Proposal> more = goOn(stage, before, before.get(2));
             // Another one's copy of the state is made of the new log alone.
-            Stage.await(one.stop());
+            await(one.stop());
             stage.validator("two");
             goOn(stage, before, more.get(1));
         }
@@ -91,7 +91,7 @@ class ValidatorIT {
         try (Stage stage = new Stage(directory, 1)) {
             Program one = stage.validator("one");
             List<Proposal> before = commit(stage, 3);
-            Stage.await(one.stop());
+            await(one.stop());
             stage.forgetful().loseState();
             stage.forgetful().lose(Topic.ANSWERS, Topic.OUTCOMES);
 
@@ -112,17 +112,17 @@ class ValidatorIT {
             int drafts = stage.events(BatchDrafted.class).size();
             Proposal first = Cards.more(stage.members, card, card.get(2)).get(1);
             Proposal second = Cards.more(stage.members, card, card.get(2)).get(1);
-            Stage.await(stage.submit(first));
-            Stage.await(stage.submit(second));
+            await(stage.submit(first));
+            await(stage.submit(second));
             Stage.until(() -> stage.events(ProposalEndorsed.class).size() == card.size() + 2);
             Stage.until(() -> stage.events(BatchDrafted.class).size() > drafts);
-            Stage.await(one.stop());
+            await(one.stop());
 
             Program two = stage.validator("two");
-            Stage.await(stage.seal());
+            await(stage.seal());
             Stage.until(() -> !stage.events(ProposalRejected.class).isEmpty());
             stage.forgetful().loseDeletes(() -> commit(stage, 1));
-            Stage.await(two.stop());
+            await(two.stop());
 
             stage.validator("one");
             commit(stage, 3);
@@ -156,11 +156,11 @@ class ValidatorIT {
             Proposal lost = Cards.card(stage.members, 1).get(0);
             stage.submit(lost);
             Stage.until(() -> stage.events(ProposalEndorsed.class).size() == drafted.size() + 1);
-            Stage.await(one.stop());
+            await(one.stop());
             stage.forgetful().loseEntry("proposal|" + lost.id());
 
             stage.validator("two");
-            Stage.await(stage.seal());
+            await(stage.seal());
             stage.awaitCommitted(drafted);
             stage.submit(lost);
 
@@ -172,9 +172,7 @@ class ValidatorIT {
     void whileTheLedgerIsAwayBatchesWaitAndCommitsFollowInOrderWhenItIsBack() {
         try (Stage stage = new Stage(directory, 1)) {
             stage.validator("one");
-            List<Proposal> before = Cards.card(stage.members, 1);
-            before.forEach(stage::submit);
-            stage.awaitCommitted(before);
+            List<Proposal> before = commit(stage, 1);
 
             stage.gate.mode(Gate.Mode.SHUT);
             List<Proposal> meanwhile = Cards.card(stage.members, 5);
@@ -196,10 +194,7 @@ class ValidatorIT {
         try (Stage stage = new Stage(directory, 1)) {
             stage.validator("one");
             stage.gate.mode(Gate.Mode.REFUSING);
-            List<Proposal> card = Cards.card(stage.members, 2);
-
-            card.forEach(stage::submit);
-            stage.awaitCommitted(card);
+            List<Proposal> card = commit(stage, 2);
 
             assertThat(stage.events(TransactionRefused.class))
                     .singleElement()
@@ -219,7 +214,7 @@ class ValidatorIT {
 
             stage.overtake(stage.events(BatchDrafted.class).get(0));
             Stage.until(() -> !stage.events(BatchCommitted.class).isEmpty());
-            Stage.await(stage.seal());
+            await(stage.seal());
             stage.awaitCommitted(card);
 
             Verdicts.assertEachOnceOnTheLedger(stage, card);
@@ -227,7 +222,6 @@ class ValidatorIT {
     }
 
     /** Prints how long each hop of one change takes on an idle lane. */
-    @Tag("campaign")
     @Test
     void hopsOfOneLane() {
         try (Stage stage = new Stage(directory, 1)) {

@@ -1,10 +1,11 @@
 package health.countersign.ledger.tendermint;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.domain.Bytes;
 import health.countersign.domain.LedgerChain;
 import health.countersign.ledger.SigningKey;
 import health.countersign.ledger.Transaction;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,7 @@ public record LoneValidator(SigningKey key) {
 
     /** That the block of this height holds the transaction. */
     public static TransactionProof proof(long height, Transaction tx) {
-        return new TransactionProof(
-                height, 0, new String(tx.bytes(), StandardCharsets.UTF_8), List.of(), ACCEPTED, List.of());
+        return new TransactionProof(height, 0, new String(tx.bytes(), UTF_8), List.of(), ACCEPTED, List.of());
     }
 
     public BlockProof commit(TransactionProof proof) {

@@ -4,7 +4,6 @@ import static health.countersign.member.Village.change;
 import static health.countersign.member.Village.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.domain.Additions;
 import health.countersign.domain.Answer;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
@@ -13,40 +12,30 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Finding;
 import health.countersign.domain.Header;
-import health.countersign.domain.Proposal;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.card.ParsedEntries;
 import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.submit.Author;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What authors and reviewers make of a deadline, by their own clock and that of the broker. */
-class DeadlineReviewTest {
-    @TempDir
-    Path directory;
+class DeadlineReviewTest extends InVillage {
 
-    private Village village;
     private ProposalSubmitted signed;
 
     @BeforeEach
     void sign() throws Exception {
-        village = new Village(directory);
-        signed = village.house("hospital-a").sign(change(village.openCard(), observation("o1", "final")));
-    }
 
-    @AfterEach
-    void close() {
-        village.close();
+        signed = hospital.sign(change(village.openCard(), observation("o1", "final")));
     }
 
     @Test
@@ -111,29 +100,9 @@ class DeadlineReviewTest {
     }
 
     private Answer answer(Instant deadline, Instant appended) {
-        House author = village.house("hospital-a");
-        Header header = with(signed.proposal().header(), deadline);
-        Proposal proposal = new Proposal(header, author.keys().approval().sign(Proposal.signedBytes(header)));
-        ProposalSubmitted submitted = new ProposalSubmitted(proposal, signed.ciphertext(), signed.wraps());
+        ProposalSubmitted submitted = hospital.resign(signed, Map.of("deadline", deadline.toEpochMilli()));
         House insurer = village.house("insurer");
         return insurer.<Optional<Answer>>write(session -> insurer.reviewer().take(session, submitted, appended))
                 .orElseThrow();
-    }
-
-    private static Header with(Header header, Instant deadline) {
-        return new Header(
-                header.consortium(),
-                header.card(),
-                header.section(),
-                header.author(),
-                header.parties(),
-                header.touches(),
-                header.requires(),
-                header.commitment(),
-                header.content(),
-                header.policy(),
-                deadline,
-                header.nonce(),
-                Additions.NONE);
     }
 }

@@ -11,6 +11,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.card.ParsedEntries;
@@ -20,39 +21,28 @@ import health.countersign.member.review.rule.SharedRules;
 import health.countersign.member.store.proposal.ProposalState;
 import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.store.proposal.Touches;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Proposals of which the log no longer says what became of them. */
-class LostOutcomesTest {
+class LostOutcomesTest extends InVillage {
     private static final Duration KEPT = Duration.ofDays(30);
 
-    @TempDir
-    Path directory;
-
     private final LostOutcomes lost = new LostOutcomes(KEPT);
-    private Village village;
+
     private House clinic;
     private ProposalSubmitted old;
 
     @BeforeEach
     void propose() throws Exception {
-        village = new Village(directory);
+
         clinic = village.house("clinic");
         CardId card = village.openCard();
-        old = village.house("hospital-a").sign(change(card, observation("o1", "final")));
-    }
-
-    @AfterEach
-    void close() {
-        village.close();
+        old = hospital.sign(change(card, observation("o1", "final")));
     }
 
     @Test

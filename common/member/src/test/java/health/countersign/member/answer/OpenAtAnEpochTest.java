@@ -2,6 +2,7 @@ package health.countersign.member.answer;
 
 import static health.countersign.member.Village.change;
 import static health.countersign.member.Village.observation;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Answer;
@@ -15,46 +16,28 @@ import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Subject;
-import health.countersign.member.Village;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village.House;
-import health.countersign.member.store.proposal.Outbox.OutboxRecord;
-import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.submit.HandoverReader;
-import health.countersign.member.submit.Resubmitter;
-import health.countersign.platform.log.EventCodec;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of proposals and answers that an epoch or a handover finds open. */
-class OpenAtAnEpochTest {
-    @TempDir
-    private Path directory;
+class OpenAtAnEpochTest extends InVillage {
 
-    private Village village;
-    private House author;
     private CardId card;
 
     @BeforeEach
     void found() throws Exception {
-        village = new Village(directory);
+
         village.amend(members -> members);
-        author = village.house("hospital-a");
+
         card = village.openCard();
         village.write("hospital-a", change(card, observation("first", "final")));
-    }
-
-    @AfterEach
-    void close() {
-        village.close();
     }
 
     @Test
@@ -81,13 +64,13 @@ class OpenAtAnEpochTest {
         renew("hospital-a");
 
         assertThat(new ProposalIntegrity(village.house("clinic").self())
-                        .violation(open, author.self().lane(card)))
+                        .violation(open, hospital.self().lane(card)))
                 .isEmpty();
         assertThat(village.deliver(open)).isEmpty();
         ProposalSubmitted again =
                 reject(open, new Rejection.ConsortiumChanged(3)).orElseThrow();
 
-        assertThat(author.self().epochs().latest().check().authored(again.proposal()))
+        assertThat(hospital.self().epochs().latest().check().authored(again.proposal()))
                 .isTrue();
         assertThat(village.deliver(again).values()).hasSize(4).allMatch(Answer.Approval.class::isInstance);
     }
@@ -104,7 +87,7 @@ class OpenAtAnEpochTest {
     @Test
     void whatAHandoverOvertakesGetsNoAnswerAndIsProposedToTheNewParties() {
         ProposalSubmitted open = propose();
-        byte[] body = "{\"parties\":[\"clinic\",\"hospital-a\"],\"history\":true}".getBytes(StandardCharsets.UTF_8);
+        byte[] body = "{\"parties\":[\"clinic\",\"hospital-a\"],\"history\":true}".getBytes(UTF_8);
         village.write("clinic", HandoverReader.read(village.house("clinic").self(), card, body));
 
         assertThat(village.deliver(open)).isEmpty();
@@ -118,9 +101,7 @@ class OpenAtAnEpochTest {
     void ofTwoNewKeysAtOnceTheLaterOneIsProposedAgainUnderTheFirst() throws IOException {
         renew("hospital-b");
         ProposalSubmitted loser = propose();
-        ProposalSubmitted winner = village.house("clinic").sign(change(card, observation("other", "final")));
-        village.deliver(winner);
-        village.commit(winner);
+        ProposalSubmitted winner = village.agree("clinic", change(card, observation("other", "final")));
 
         ProposalSubmitted again =
                 reject(loser, new Rejection.Stale(winner.proposal().id())).orElseThrow();
@@ -131,7 +112,7 @@ class OpenAtAnEpochTest {
     }
 
     private ProposalSubmitted propose() {
-        return author.sign(change(card, observation("open", "final")));
+        return hospital.sign(change(card, observation("open", "final")));
     }
 
     private void renew(String organization) throws IOException {
@@ -141,14 +122,7 @@ class OpenAtAnEpochTest {
 
     /** What its author makes of it. */
     private Optional<ProposalSubmitted> reject(ProposalSubmitted open, Rejection rejection) {
-        Resubmitter resubmitter = new Resubmitter(author.self(), author.author(), InstantSource.fixed(Village.NOW));
-        Optional<OutboxRecord> again = author
-                .write(session -> resubmitter.resubmit(
-                        session,
-                        new Proposals(session).ended(new ProposalRejected(Subject.of(open.proposal()), rejection))))
-                .stream()
+        return hospital.resubmit(new ProposalRejected(Subject.of(open.proposal()), rejection)).stream()
                 .findFirst();
-        return again.map(parcel ->
-                (ProposalSubmitted) EventCodec.decode(parcel.record().array()).get(0));
     }
 }

@@ -5,67 +5,46 @@ import static health.countersign.member.Village.entry;
 import static health.countersign.member.Village.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.domain.Additions;
 import health.countersign.domain.Answer;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
 import health.countersign.domain.Basis;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Finding;
-import health.countersign.domain.Header;
-import health.countersign.domain.Proposal;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Section;
 import health.countersign.domain.Subject;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.store.proposal.ProposalState;
 import health.countersign.member.store.proposal.Proposals;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class ReviewerTest {
-    @TempDir
-    Path directory;
+class ReviewerTest extends InVillage {
 
-    private Village village;
     private House author;
     private CardId card;
 
     @BeforeEach
     void openCard() throws Exception {
-        village = village();
+
         author = village.house("hospital-a");
         card = village.openCard();
-    }
-
-    /** Where the proposals go. */
-    Village village() throws Exception {
-        return new Village(directory);
-    }
-
-    @AfterEach
-    void close() {
-        leave(village);
-    }
-
-    /** No test comes back to its village. */
-    void leave(Village left) {
-        left.close();
     }
 
     @Test
@@ -121,9 +100,7 @@ class ReviewerTest {
 
     @Test
     void aReplayedProposalThatIsCommittedIsNotAnswered() {
-        ProposalSubmitted submitted = author.sign(change(card, observation("o1", "final")));
-        village.deliver(submitted);
-        village.commit(submitted);
+        ProposalSubmitted submitted = village.agree("hospital-a", change(card, observation("o1", "final")));
 
         assertThat(village.deliver(submitted)).isEmpty();
     }
@@ -153,18 +130,13 @@ class ReviewerTest {
 
     @Test
     void whatWasRejectedAndIsProposedAgainIsApprovedByThoseWhoDoNotKnowOfTheRejectionYet() {
-        ProposalSubmitted brought = author.sign(change(card, observation("o0", "final")));
-        village.deliver(brought);
-        village.commit(brought);
+        ProposalSubmitted brought = village.agree("hospital-a", change(card, observation("o0", "final")));
         ProposalSubmitted first = author.sign(change(card, observation("o1", "final")));
         village.deliver(first);
-        author.write(session -> {
-            new Proposals(session)
-                    .ended(new Event.ProposalRejected(
-                            Subject.of(first.proposal()),
-                            new Rejection.Stale(brought.proposal().id())));
-            return null;
-        });
+        author.run(session -> new Proposals(session)
+                .ended(new Event.ProposalRejected(
+                        Subject.of(first.proposal()),
+                        new Rejection.Stale(brought.proposal().id()))));
 
         ProposalSubmitted again = author.sign(change(card, observation("o1", "final")));
 
@@ -184,28 +156,16 @@ class ReviewerTest {
 
     @Test
     void aStaleBaseIsRefused() {
-        ProposalSubmitted first = author.sign(change(card, observation("o1", "preliminary")));
-        village.deliver(first);
-        village.commit(first);
-        ProposalSubmitted stale = resigned(
-                author.sign(change(card, observation("o1", "final"))),
-                header -> touches(
-                        header,
-                        header.touches().stream()
-                                .map(touch -> new Touch(touch.key(), Optional.empty()))
-                                .toList()));
+        village.agree("hospital-a", change(card, observation("o1", "preliminary")));
+        ProposalSubmitted stale = touching(all -> all.map(touch -> new Touch(touch.key(), Optional.empty())));
 
         assertThat(codes(village.house("insurer").take(stale))).contains("stale-base");
     }
 
     @Test
     void aChangeThatTouchesLessThanItSaysIsRefusedByReadersOnly() {
-        ProposalSubmitted other = resigned(author.sign(change(card, observation("o1", "final"))), header -> {
-            List<Touch> touches = new ArrayList<>(header.touches());
-            touches.add(new Touch(new TouchKey("0".repeat(32)), Optional.empty()));
-            touches.sort(Comparator.comparing(Touch::key));
-            return touches(header, touches);
-        });
+        Touch first = new Touch(new TouchKey("0".repeat(32)), Optional.empty());
+        ProposalSubmitted other = touching(all -> Stream.concat(Stream.of(first), all));
         Map<String, Answer> answers = village.deliver(other);
 
         // The header is bound to the ciphertext, so a reader cannot even decrypt it.
@@ -223,27 +183,14 @@ class ReviewerTest {
 
     @Test
     void whoMayNotWriteASectionIsRefused() {
-        ProposalSubmitted forged = resigned(
-                author.sign(change(card, observation("o1", "final"))),
-                header -> new Header(
-                        header.consortium(),
-                        header.card(),
-                        Section.BILLING,
-                        header.author(),
-                        header.parties(),
-                        header.touches(),
-                        header.requires(),
-                        header.commitment(),
-                        header.content(),
-                        author.self()
-                                .document()
-                                .terms(Section.BILLING)
-                                .orElseThrow()
-                                .policy()
-                                .text(),
-                        header.deadline(),
-                        header.nonce(),
-                        Additions.NONE));
+        String policy = author.self()
+                .document()
+                .terms(Section.BILLING)
+                .orElseThrow()
+                .policy()
+                .text();
+        ProposalSubmitted forged = author.resign(
+                author.sign(change(card, observation("o1", "final"))), Map.of("section", "billing", "policy", policy));
 
         assertThat(codes(village.house("insurer").take(forged))).contains("author-not-entitled");
     }
@@ -262,28 +209,17 @@ class ReviewerTest {
         assertThat(codes(village.house("insurer").take(two))).contains("stale-base");
     }
 
-    private ProposalSubmitted resigned(
-            ProposalSubmitted submitted, java.util.function.UnaryOperator<Header> alteration) {
-        Header header = alteration.apply(submitted.proposal().header());
-        Proposal proposal = new Proposal(header, author.keys().approval().sign(Proposal.signedBytes(header)));
-        return new ProposalSubmitted(proposal, submitted.ciphertext(), submitted.wraps());
-    }
-
-    private static Header touches(Header header, List<Touch> touches) {
-        return new Header(
-                header.consortium(),
-                header.card(),
-                header.section(),
-                header.author(),
-                header.parties(),
-                touches,
-                header.requires(),
-                header.commitment(),
-                header.content(),
-                header.policy(),
-                header.deadline(),
-                header.nonce(),
-                Additions.NONE);
+    private ProposalSubmitted touching(UnaryOperator<Stream<Touch>> touches) {
+        ProposalSubmitted signed = author.sign(change(card, observation("o1", "final")));
+        Stream<Touch> other = touches.apply(signed.proposal().header().touches().stream());
+        return author.resign(
+                signed,
+                Map.of(
+                        "touches",
+                        other.map(touch -> Arrays.asList(
+                                        touch.key().hex(),
+                                        touch.base().map(ChangeId::hex).orElse(null)))
+                                .toList()));
     }
 
     private static Basis basis(Answer answer) {

@@ -9,41 +9,26 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Wrap;
-import health.countersign.member.Village;
-import health.countersign.member.Village.House;
+import health.countersign.member.InVillage;
 import health.countersign.member.identity.MemberIdentity;
 import health.countersign.member.keys.KeyWrapper;
 import health.countersign.member.keys.SectionStart;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What an author who starts a section may send to its readers. */
-class SoundnessTest {
+class SoundnessTest extends InVillage {
     private static final OrganizationId CLINIC = new OrganizationId("clinic");
 
-    @TempDir
-    Path directory;
-
-    private Village village;
-    private House author;
     private ProposalSubmitted start;
 
     @BeforeEach
     void startSection() throws Exception {
-        village = new Village(directory);
-        author = village.house("hospital-a");
-        CardId card = village.openCard();
-        start = author.sign(change(card, observation("o1", "final")));
-    }
 
-    @AfterEach
-    void close() {
-        village.close();
+        CardId card = village.openCard();
+        start = hospital.sign(change(card, observation("o1", "final")));
     }
 
     @Test
@@ -70,13 +55,13 @@ class SoundnessTest {
     /** The same start, but one reader's index key is that of another start by the same author. */
     private ProposalSubmitted withIndexKeyOfAnotherStart(OrganizationId reader) {
         Header header = start.proposal().header();
-        MemberIdentity self = author.self();
+        MemberIdentity self = hospital.self();
         SectionStart other = SectionStart.make(
                 self.epoch(),
                 header.card(),
                 header.section(),
                 header.parties(),
-                new KeyWrapper(header.consortium(), self.id(), author.keys().approval()),
+                new KeyWrapper(header.consortium(), self.id(), hospital.keys().approval()),
                 Optional.empty());
         List<Wrap> wraps = start.wraps().stream()
                 .map(wrap -> isIndexOf(reader, wrap) ? indexOf(reader, other.wraps()) : wrap)

@@ -1,5 +1,6 @@
 package health.countersign.member.answer;
 
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Event;
@@ -11,22 +12,16 @@ import health.countersign.embedded.broker.EmbeddedBroker;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.LanePoll;
+import health.countersign.platform.log.LogContents;
 import health.countersign.platform.log.Recorded;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
 import health.countersign.platform.log.Topics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +44,7 @@ class TimeHandlerIT {
             await(desk.outcomes(poll(new TimeAsked(1), new TimeAsked(1))));
             await(desk.outcomes(poll()));
 
-            assertThat(answers(log)).containsExactly(new Ticked(1));
+            assertThat(LogContents.events(log, Topic.ANSWERS, LANES)).containsExactly(new Ticked(1));
             await(log.close());
         } finally {
             await(vertx.close());
@@ -61,27 +56,5 @@ class TimeHandlerIT {
                 .map(event -> new Recorded(new TopicLane(Topic.OUTCOMES, 1).at(0), Instant.EPOCH, List.of(event)))
                 .toList();
         return new LanePoll(Topic.OUTCOMES, 1, records);
-    }
-
-    private static Queue<Event> answers(EventLog log) {
-        Queue<Event> answers = new ConcurrentLinkedQueue<>();
-        var reader = await(log.readAll("test", TopicLane.all(Set.of(Topic.ANSWERS), LANES), poll -> {
-            poll.events().forEach(answers::add);
-            return Future.succeededFuture();
-        }));
-        await(reader.caughtUp());
-        await(reader.close());
-        return answers;
-    }
-
-    private static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            throw new AssertionError(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError(e);
-        }
     }
 }

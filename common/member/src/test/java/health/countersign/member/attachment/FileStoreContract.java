@@ -1,19 +1,19 @@
 package health.countersign.member.attachment;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.Digest;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What every store of files does. */
 abstract class FileStoreContract {
-    static final byte[] BYTES = "not much of a file".repeat(30_000).getBytes(StandardCharsets.US_ASCII);
+    static final byte[] BYTES = "not much of a file".repeat(30_000).getBytes(US_ASCII);
     static final Digest NAME = Digest.of(BYTES);
 
     abstract FileStore open();

@@ -8,49 +8,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Citation;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.member.Village;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village.House;
 import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import io.vertx.core.Vertx;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Claims of organizations that ask nobody for citations. */
-class ClaimCitationsTest {
+class ClaimCitationsTest extends InVillage {
     private static final String PROCEDURE = "{\"sequence\":%d,\"procedureReference\":{\"reference\":\"%s\"}}";
 
-    @TempDir
-    Path directory;
-
     private final Vertx vertx = Vertx.vertx();
-    private Village village;
+
     private CardId card;
 
     @BeforeEach
     void open() throws Exception {
-        village = new Village(directory);
+
         card = village.openCard();
     }
 
     @AfterEach
     void close() throws Exception {
         vertx.close().await(1, TimeUnit.MINUTES);
-        village.close();
     }
 
     @Test
     void whoReadsCareCitesWhatIsConfirmed() throws Exception {
-        ProposalSubmitted confirmed = village.house("hospital-a").sign(change(card, observation("o1", "final")));
-        village.deliver(confirmed);
-        village.commit(confirmed);
-        village.deliver(village.house("hospital-a").sign(change(card, observation("o2", "final"))));
+        ProposalSubmitted confirmed = village.agree("hospital-a", change(card, observation("o1", "final")));
+        village.deliver(hospital.sign(change(card, observation("o2", "final"))));
 
         List<Citation> citations = complete("hospital-a", claim("Observation/o1", "Observation/o2"));
 

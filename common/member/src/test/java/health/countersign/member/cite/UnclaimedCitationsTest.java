@@ -6,66 +6,48 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
-import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.review.resource.CareCitations;
 import health.countersign.member.review.resource.FhirReference;
 import health.countersign.member.store.reads.Reads;
 import health.countersign.member.store.reads.Reads.Reading;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class UnclaimedCitationsTest {
+class UnclaimedCitationsTest extends InVillage {
     private static final String CITED = "citation " + "ab".repeat(32);
 
-    @TempDir
-    Path directory;
-
-    private Village village;
     private CardId card;
 
     @BeforeEach
     void open() throws Exception {
-        village = new Village(directory);
+
         card = village.openCard();
     }
 
-    @AfterEach
-    void close() {
-        village.close();
-    }
-
     private void cited(String organization, String what) {
-        village.house("hospital-a").write(session -> {
-            new Reads(session)
-                    .add(new Reading(
-                            Village.NOW.toEpochMilli(),
-                            new OrganizationId(organization),
-                            "clerk",
-                            card,
-                            what,
-                            Optional.of("claim")));
-            return null;
-        });
+        hospital.run(session -> new Reads(session)
+                .add(new Reading(
+                        Village.NOW.toEpochMilli(),
+                        new OrganizationId(organization),
+                        "clerk",
+                        card,
+                        what,
+                        Optional.of("claim"))));
     }
 
     private List<String> unclaimed(Duration later) {
         Instant now = Village.NOW.plus(later);
         House house = village.house("hospital-a");
-        return house.database()
-                .read(session -> new UnclaimedCitations(house.self().id(), session)
-                        .find(0, now, 10).stream()
-                                .map(found -> found.reading().what())
-                                .toList());
+        return house.read(session -> new UnclaimedCitations(house.self().id(), session)
+                .find(0, now, 10).stream().map(found -> found.reading().what()).toList());
     }
 
     @Test
@@ -90,12 +72,9 @@ class UnclaimedCitationsTest {
     }
 
     private void bill(String visit) {
-        ProposalSubmitted bill =
-                village.house("billing-office").sign(change(card, entry("Claim", "c1", """
+        village.agree("billing-office", change(card, entry("Claim", "c1", """
                     "status":"active","item":[{"sequence":1,"encounter":[{"reference":"Encounter/%s"}]}]\
                     """.formatted(visit))));
-        village.deliver(bill);
-        village.commit(bill);
     }
 
     @Test

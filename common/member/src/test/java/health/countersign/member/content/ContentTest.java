@@ -1,11 +1,11 @@
 package health.countersign.member.content;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.MalformedException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
@@ -22,8 +22,8 @@ class ContentTest {
 
     @Test
     void theBytesOfAResourceAreKeptAsTheyCame() {
-        byte[] body = "{ \"resourceType\" : \"Patient\",\n\t\"id\":\"p\", \"multipleBirthInteger\": 1.00 }"
-                .getBytes(StandardCharsets.UTF_8);
+        byte[] body =
+                "{ \"resourceType\" : \"Patient\",\n\t\"id\":\"p\", \"multipleBirthInteger\": 1.00 }".getBytes(UTF_8);
         Content.Entry entry = new Content.Entry("Patient", "p", Bytes.of(body));
 
         Content read = Content.of(new Content(Samples.SEED, "", List.of(entry), List.of(), List.of()).bytes());
@@ -49,7 +49,7 @@ class ContentTest {
 
     @Test
     void whatIsNoContentIsRefusedWithoutQuotingIt() {
-        assertThatThrownBy(() -> Content.of("{\"secret\":1}".getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() -> Content.of("{\"secret\":1}".getBytes(UTF_8)))
                 .isInstanceOf(MalformedException.class)
                 .hasMessageNotContaining("secret");
     }

@@ -1,5 +1,6 @@
 package health.countersign.member.content;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,7 +11,6 @@ import health.countersign.member.review.resource.EntryIndex;
 import health.countersign.member.review.resource.SectionTable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -72,12 +72,12 @@ class ContentVersionTest {
         return new Content.Entry(
                 resource.path("resourceType").asText(),
                 resource.path("id").asText(),
-                Bytes.of(resource.toString().getBytes(StandardCharsets.UTF_8)));
+                Bytes.of(resource.toString().getBytes(UTF_8)));
     }
 
     private static List<Vector> vectors() throws IOException {
         List<Vector> vectors = new ArrayList<>();
-        String lines = new String(bytes(ContentVersionTest.class, "/vectors/content-v1.jsonl"), StandardCharsets.UTF_8);
+        String lines = new String(bytes(ContentVersionTest.class, "/vectors/content-v1.jsonl"), UTF_8);
         for (String line : lines.lines().toList()) {
             JsonNode pair = JSON.readTree(line);
             List<String> leaves = new ArrayList<>();

@@ -1,5 +1,7 @@
 package health.countersign.member.content;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.domain.Additions;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -14,7 +16,6 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ final class Samples {
                  "code":{"coding":[{"system":"http://loinc.org","code":"8302-2"}]},
                  "subject":{"reference":"Patient/p1"},"encounter":{"reference":"urn:uuid:e1"},
                  "effectiveDateTime":"2026-01-02T10:00:00Z","valueQuantity":{"value":%s}}""".formatted(id, value);
-        return new Content.Entry("Observation", id, Bytes.of(body.getBytes(StandardCharsets.UTF_8)));
+        return new Content.Entry("Observation", id, Bytes.of(body.getBytes(UTF_8)));
     }
 
     static Content one() {

@@ -12,12 +12,12 @@ import health.countersign.domain.Finding;
 import health.countersign.domain.Header;
 import health.countersign.domain.Organization;
 import health.countersign.domain.Section;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.card.RefusalReason;
 import health.countersign.member.keys.SectionKeys;
 import health.countersign.member.store.Erasures;
-import health.countersign.member.store.entry.Entries;
 import health.countersign.member.store.ledger.SectionKeyTable;
 import health.countersign.platform.http.ProblemException;
 import java.io.IOException;
@@ -30,34 +30,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class ErasureTest {
+class ErasureTest extends InVillage {
 
     private static final String AUTHOR = "hospital-a";
     private static final String MARKER = "marker-of-what-is-erased";
 
-    @TempDir
-    private Path directory;
-
-    private Village village;
     private CardId card;
 
     @BeforeEach
     void writeACard() throws Exception {
-        village = new Village(directory);
+
         village.amend(members -> members);
         card = village.openCard();
         village.write(AUTHOR, change(card, observation(MARKER, "preliminary")));
         village.write(AUTHOR, change(card, observation(MARKER, "final")));
-    }
-
-    @AfterEach
-    void close() {
-        village.close();
     }
 
     @Test
@@ -153,9 +142,7 @@ class ErasureTest {
     }
 
     private List<String> names(String organization) {
-        return village.house(organization)
-                .write(session -> new Entries(session)
-                        .current(card).stream().map(Entries.Stored::name).toList());
+        return village.house(organization).names(card);
     }
 
     private List<Path> filesWith(byte[] secret) throws IOException {

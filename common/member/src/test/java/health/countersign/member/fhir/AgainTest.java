@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,16 +38,12 @@ class AgainTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private Feed feed;
 
     @BeforeEach
     void open() throws Exception {
         feed = new Feed(directory);
-    }
-
-    @AfterEach
-    void close() {
-        feed.close();
     }
 
     /** The resources of a sample, as a batch that creates them, or with the requests that it has. */

@@ -1,18 +1,20 @@
 package health.countersign.member.fhir;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.member.fhir.response.Issue;
 import health.countersign.platform.http.Problem;
 import io.vertx.core.Vertx;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("campaign")
 class BaseCheckTest {
+
+    @AutoClose
     private static final Vertx VERTX = Vertx.vertx();
 
     /** It has a value and a reason why there is none, which only an invariant forbids. */
@@ -20,16 +22,10 @@ class BaseCheckTest {
             {"resourceType": "Observation", "status": "final", "code": {"text": "Weight"}, "valueString": "72 kg",
              "dataAbsentReason": {"text": "not asked"}}""";
 
-    @AfterAll
-    static void close() {
-        VERTX.close().await();
-    }
-
     private static Optional<Problem> checked(Validation validation) {
         BaseCheck check = new BaseCheck();
         check.start(VERTX, validation).await();
-        Optional<Problem> problem =
-                check.check(CONTRADICTION.getBytes(StandardCharsets.UTF_8)).await();
+        Optional<Problem> problem = check.check(CONTRADICTION.getBytes(UTF_8)).await();
         check.stop().await();
         return problem;
     }

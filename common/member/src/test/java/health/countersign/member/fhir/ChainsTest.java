@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -33,7 +33,9 @@ class ChainsTest {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private Village village;
+
     private CardId ana;
     private CardId bob;
 
@@ -50,11 +52,6 @@ class ChainsTest {
                         weight("old", "ana", "2025", "60.0"),
                         weight("new", "ana", "2026", "61.5")));
         village.write(A, Village.change(bob, visit("bob", "EMER"), weight("heavy", "bob", "2026", "120")));
-    }
-
-    @AfterAll
-    void close() {
-        village.close();
     }
 
     private static Content.Entry person(String name) {
@@ -81,8 +78,7 @@ class ChainsTest {
         Caller caller = new Caller(house.self().id(), scopes, "tester", Optional.of("ana"));
         String[] parts = url.split("\\?", 2);
         ReadRequest request = ReadRequest.of(SearchQuery.path(parts[0]), SearchQuery.parameters(parts[1]), false);
-        return house.database()
-                .read(session -> request.reading()
+        return house.read(session -> request.reading()
                         .apply(FhirReadApi.reader(
                                 session, caller, request.permission(), Horizon.of(house.self(), false), Feed.BASE)))
                 .page();

@@ -1,13 +1,14 @@
 package health.countersign.member.fhir;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,16 +49,12 @@ public abstract class Exports {
     @TempDir
     private Path directory;
 
+    @AutoClose
     public Feed feed;
 
     @BeforeEach
     void open() throws Exception {
         feed = new Feed(directory);
-    }
-
-    @AfterEach
-    void close() {
-        feed.close();
     }
 
     /** How a system names what it sends. */
@@ -70,22 +67,13 @@ public abstract class Exports {
             JsonNode tree = Feed.tree(resource);
             String path =
                     tree.path("resourceType").asText() + "/" + tree.path("id").asText();
-            ObjectNode entry = JsonNodeFactory.instance.objectNode();
-            if (this == SERVER) {
-                entry.put("fullUrl", EHR + path);
-            }
-            entry.set("resource", Feed.tree(this == UUIDS ? withUuids(resource) : resource));
-            entry.putObject("request")
-                    .put("method", "POST")
-                    .put("url", tree.path("resourceType").asText());
-            return entry;
+            return Feed.post(this == SERVER ? EHR + path : "", this == UUIDS ? Feed.tree(withUuids(resource)) : tree);
         }
 
         private static String withUuids(String resource) {
             String changed = resource;
             for (String id : List.of("w1", "e1", "k1", "d1")) {
-                String uuid = UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8))
-                        .toString();
+                String uuid = UUID.nameUUIDFromBytes(id.getBytes(UTF_8)).toString();
                 changed = changed.replace("\"" + id + "\"", "\"" + uuid + "\"")
                         .replace("/" + id + "\"", "/" + uuid + "\"");
             }

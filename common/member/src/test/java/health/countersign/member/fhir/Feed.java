@@ -1,5 +1,7 @@
 package health.countersign.member.fhir;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,7 +24,6 @@ import health.countersign.member.store.entry.Resource.Version;
 import health.countersign.member.store.entry.Resources;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -116,7 +117,6 @@ public final class Feed implements AutoCloseable {
     BundlePlan plan(BundleRequest bundle) {
         String organization = bundle.sender().caller().organization().value();
         return village.house(organization)
-                .database()
                 .read(session -> new BundlePlanner(session, bundle, type -> writes(organization, type)).plan());
     }
 
@@ -160,7 +160,7 @@ public final class Feed implements AutoCloseable {
     }
 
     private <T> List<T> all(String organization, BiFunction<Resources, Resource, T> reading) {
-        return village.house(organization).database().read(session -> {
+        return village.house(organization).read(session -> {
             Resources resources = new Resources(session);
             return SectionTable.r4().types().stream()
                     .sorted()
@@ -173,12 +173,12 @@ public final class Feed implements AutoCloseable {
 
     /** A resource as FHIR clients of an organization read it. */
     JsonNode read(String organization, String type, String name) {
-        return village.house(organization).database().read(session -> {
+        return village.house(organization).read(session -> {
             Resources resources = new Resources(session);
             String json = new Renderer(resources)
                     .render(resources.find(type, name).orElseThrow())
                     .json();
-            return FhirJson.read(json.getBytes(StandardCharsets.UTF_8));
+            return FhirJson.read(json.getBytes(UTF_8));
         });
     }
 
@@ -207,6 +207,6 @@ public final class Feed implements AutoCloseable {
     }
 
     public static JsonNode tree(String json) {
-        return FhirJson.read(json.getBytes(StandardCharsets.UTF_8));
+        return FhirJson.read(json.getBytes(UTF_8));
     }
 }

@@ -1,12 +1,11 @@
 package health.countersign.member.fhir;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import health.countersign.domain.CardId;
-import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.Village;
 import health.countersign.member.content.Content;
@@ -21,7 +20,6 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.ProblemException;
 import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +30,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -42,12 +40,13 @@ import org.junit.jupiter.api.io.TempDir;
 class FhirReaderTest {
     private static final String BASE = "https://records.example.org/fhir";
     private static final String VISIT = "11111111-2222-3333-4444-555555555555";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     @TempDir
     static Path directory;
 
+    @AutoClose
     private Village village;
+
     private CardId card;
     private String patient;
 
@@ -68,11 +67,6 @@ class FhirReaderTest {
                 .asText();
     }
 
-    @AfterAll
-    void close() {
-        village.close();
-    }
-
     private Content.Entry weight(int month) {
         return Village.entry("Observation", "w" + month, """
             "status":"final","code":{"coding":[{"system":"http://loinc.org","code":"%s"}]},
@@ -85,15 +79,12 @@ class FhirReaderTest {
     }
 
     private void add(CardId on, Content.Entry... entries) {
-        ProposalSubmitted change = village.house("hospital-a").sign(Village.change(on, entries));
-        village.deliver(change);
-        village.commit(change);
+        village.agree("hospital-a", Village.change(on, entries));
     }
 
     private <T> T read(String organization, Set<String> scopes, Function<FhirReader, T> reading) {
         Caller caller = new Caller(new OrganizationId(organization), scopes, "tester", Optional.of(patient(scopes)));
         return village.house(organization)
-                .database()
                 .read(session -> reading.apply(FhirReadApi.reader(session, caller, Permission.SEARCH, BASE)));
     }
 
@@ -123,11 +114,7 @@ class FhirReaderTest {
     }
 
     private static JsonNode parsed(JsonNode raw) {
-        try {
-            return JSON.readTree(FhirJson.bytes(raw));
-        } catch (java.io.IOException e) {
-            throw new IllegalStateException(e);
-        }
+        return FhirJson.read(FhirJson.bytes(raw));
     }
 
     private static Stream<JsonNode> entries(JsonNode page) {
@@ -147,9 +134,7 @@ class FhirReaderTest {
         Map<String, String> parameters = new java.util.LinkedHashMap<>();
         for (String part : query.split("&", -1)) {
             String[] both = part.split("=", 2);
-            parameters.put(
-                    URLDecoder.decode(both[0], StandardCharsets.UTF_8),
-                    URLDecoder.decode(both[1], StandardCharsets.UTF_8));
+            parameters.put(URLDecoder.decode(both[0], UTF_8), URLDecoder.decode(both[1], UTF_8));
         }
         return parameters;
     }
@@ -280,7 +265,6 @@ class FhirReaderTest {
         Caller caller = new Caller(self.id(), Set.of("system/*.rs"), "tester", Optional.empty());
 
         Rendered signed = village.house("hospital-a")
-                .database()
                 .read(session -> FhirReadApi.reader(session, caller, Permission.READ, Horizon.of(self, false), BASE)
                         .read("Provenance", change));
 
@@ -324,7 +308,6 @@ class FhirReaderTest {
         return parsed(reader.search(visits).bundle()).path("entry").isEmpty()
                 ? ""
                 : village.house("hospital-b")
-                        .database()
                         .read(session -> new health.countersign.member.store.entry.Resources(session)
                                 .ofCard(card, "Patient")
                                 .get(0)

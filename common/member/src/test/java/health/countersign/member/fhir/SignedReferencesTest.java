@@ -1,5 +1,6 @@
 package health.countersign.member.fhir;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,14 +22,13 @@ import health.countersign.member.store.entry.ResourceIndex;
 import health.countersign.member.store.entry.Resources;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -45,7 +45,9 @@ public class SignedReferencesTest {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private Village village;
+
     private CardId mother;
     private CardId child;
 
@@ -66,14 +68,9 @@ public class SignedReferencesTest {
             """)));
     }
 
-    @AfterAll
-    void close() {
-        village.close();
-    }
-
     /** An entry of the child's card, as this organization's server signs it. */
     private Content.Entry signed(String organization, String json) {
-        byte[] body = json.getBytes(StandardCharsets.UTF_8);
+        byte[] body = json.getBytes(UTF_8);
         JsonNode tree = FhirJson.read(body);
         JsonEdits edits = new JsonEdits();
         read(organization, resources -> {
@@ -93,13 +90,12 @@ public class SignedReferencesTest {
     }
 
     private <T> T read(String organization, Function<Resources, T> reading) {
-        return village.house(organization).database().read(session -> reading.apply(new Resources(session)));
+        return village.house(organization).read(session -> reading.apply(new Resources(session)));
     }
 
     private <T> T ask(String organization, Function<FhirReader, T> question) {
         Caller caller = new Caller(new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty());
         return village.house(organization)
-                .database()
                 .read(session -> question.apply(FhirReadApi.reader(session, caller, Permission.SEARCH, BASE)));
     }
 
@@ -108,7 +104,7 @@ public class SignedReferencesTest {
                 .orElseThrow();
         return FhirJson.read(read(organization, resources -> new Renderer(resources).render(known))
                 .json()
-                .getBytes(StandardCharsets.UTF_8));
+                .getBytes(UTF_8));
     }
 
     @ParameterizedTest
@@ -171,8 +167,8 @@ public class SignedReferencesTest {
                     "identifier":[{"system":"urn:mrn","value":"9"}]\
                     """).resource());
         JsonEdits edits = new JsonEdits();
-        byte[] body = "{\"resourceType\":\"Patient\",\"link\":[{\"other\":{\"reference\":\"urn:uuid:1\"}}]}"
-                .getBytes(StandardCharsets.UTF_8);
+        byte[] body =
+                "{\"resourceType\":\"Patient\",\"link\":[{\"other\":{\"reference\":\"urn:uuid:1\"}}]}".getBytes(UTF_8);
 
         read("hospital-a", resources -> {
             new SignedReferences(resources, child, reference -> known(resources, reference), text -> Optional.of(mum))
@@ -180,7 +176,7 @@ public class SignedReferencesTest {
             return null;
         });
 
-        assertThat(new String(edits.apply(body), StandardCharsets.UTF_8))
+        assertThat(new String(edits.apply(body), UTF_8))
                 .contains("Patient/" + ResourceIndex.everywhere(mother, "Patient", "new"), "\"value\":\"9\"");
     }
 }

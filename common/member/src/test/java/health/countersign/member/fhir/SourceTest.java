@@ -1,5 +1,6 @@
 package health.countersign.member.fhir;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Event.ProposalExpired;
@@ -11,7 +12,6 @@ import health.countersign.member.fhir.plan.FeedTest;
 import health.countersign.member.fhir.plan.ResourceWrite;
 import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.store.proposal.Repeats;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -251,7 +251,7 @@ class SourceTest extends Exports {
     }
 
     private BundleRequest single(String patient) {
-        byte[] body = patient.getBytes(StandardCharsets.UTF_8);
+        byte[] body = patient.getBytes(UTF_8);
         return BundleRequest.single(feed.sender(A), "PUT", "Patient/w1", Optional.empty(), Optional.empty(), body);
     }
 }

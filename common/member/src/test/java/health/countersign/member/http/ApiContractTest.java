@@ -1,5 +1,6 @@
 package health.countersign.member.http;
 
+import static health.countersign.platform.http.JsonText.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.platform.http.ApiContract;
@@ -14,13 +15,10 @@ class ApiContractTest {
     private static final String JSON = "application/json";
 
     private final ApiContract contract = new ApiContract(MemberApi.document());
-    private final JsonObject history = new JsonObject()
-            .put("card", UUID.randomUUID().toString())
-            .put("organization", "hospital-a")
-            .put("parties", new JsonArray().add("hospital-a"))
-            .put("flags", new JsonArray())
-            .put("changes", new JsonArray())
-            .put("proposals", new JsonArray());
+    private final JsonObject history = json("""
+                {card: ?, organization: 'hospital-a', parties: ['hospital-a'], flags: [], changes: [],
+                 proposals: []}
+                """, UUID.randomUUID().toString());
 
     @Test
     void whatTheDocumentHasIsNoFault() {

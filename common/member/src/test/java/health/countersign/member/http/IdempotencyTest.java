@@ -1,15 +1,15 @@
 package health.countersign.member.http;
 
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.Stores;
 import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.store.Database;
-import health.countersign.member.store.engine.Durability;
-import health.countersign.member.store.engine.StoreSettings;
 import health.countersign.member.store.proposal.Outbox;
 import health.countersign.member.store.proposal.Outbox.OutboxRecord;
 import health.countersign.platform.auth.Caller;
@@ -30,7 +30,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +50,7 @@ class IdempotencyTest {
 
     @BeforeEach
     void serve() throws Exception {
-        database = Database.open(StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS));
+        database = Database.open(Stores.in(directory));
         StoreExecutor work = new StoreExecutor(vertx, "clinic", database);
         Idempotency idempotency = new Idempotency(work, InstantSource.fixed(Instant.parse("2026-03-01T12:00:00Z")));
         Caller caller = new Caller(new OrganizationId("clinic"), Set.of(), "dr-who");
@@ -150,13 +149,5 @@ class IdempotencyTest {
 
     private static String code(HttpResponse<Buffer> response) {
         return response.statusCode() + " " + response.bodyAsJsonObject().getString("code");
-    }
-
-    private static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
     }
 }

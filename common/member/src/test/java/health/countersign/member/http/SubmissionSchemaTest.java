@@ -1,5 +1,6 @@
 package health.countersign.member.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonPointer;
@@ -13,7 +14,6 @@ import health.countersign.member.submit.SubmissionReader;
 import health.countersign.platform.http.ApiContract;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -91,7 +91,7 @@ class SubmissionSchemaTest {
     /** What the service would answer. With 422 it has understood the body, and a schema may say what it likes. */
     private static int status(JsonNode body, Consumer<SubmissionReader> read) {
         try {
-            SubmissionReader reader = SubmissionReader.of(body.toString().getBytes(StandardCharsets.UTF_8));
+            SubmissionReader reader = SubmissionReader.of(body.toString().getBytes(UTF_8));
             read.accept(reader);
             reader.repeat();
             return 202;

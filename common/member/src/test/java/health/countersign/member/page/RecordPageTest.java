@@ -1,5 +1,7 @@
 package health.countersign.member.page;
 
+import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.OrganizationId;
@@ -9,11 +11,9 @@ import health.countersign.platform.http.HttpApi;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.settings.Settings;
 import health.countersign.processes.BrowserModules;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
@@ -73,16 +73,9 @@ class RecordPageTest {
 
         assertThat(get("/record/").getHeader("content-security-policy"))
                 .contains("connect-src 'self' https://login.example:8443;");
-        assertThat(get("/record/settings.json").bodyAsJsonObject())
-                .isEqualTo(new JsonObject()
-                        .put("organization", "clinic")
-                        .put(
-                                "signIn",
-                                new JsonObject()
-                                        .put("authorize", "https://login.example:8443/authorize")
-                                        .put("token", "https://login.example:8443/token")
-                                        .put("client", "records")
-                                        .put("scope", "cards:read")));
+        assertThat(get("/record/settings.json").bodyAsJsonObject()).isEqualTo(json("""
+                {organization: 'clinic', signIn: {authorize: 'https://login.example:8443/authorize',
+                 token: 'https://login.example:8443/token', client: 'records', scope: 'cards:read'}}"""));
     }
 
     @Test
@@ -125,9 +118,5 @@ class RecordPageTest {
         HttpResponse<Buffer> answer = await(client.get(path).send());
         assertThat(answer.statusCode()).as(path).isEqualTo(200);
         return answer;
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get();
     }
 }

@@ -4,51 +4,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.Village;
-import health.countersign.member.Village.House;
+import health.countersign.member.InVillage;
 import health.countersign.member.reads.NamelessReads.Page;
 import health.countersign.member.store.reads.Reads;
 import health.countersign.member.store.reads.Reads.Reading;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class NamelessReadsTest {
-    @TempDir
-    Path directory;
+class NamelessReadsTest extends InVillage {
 
-    private Village village;
-    private House hospital;
     private CardId card;
 
     @BeforeEach
     void open() throws Exception {
-        village = new Village(directory);
-        card = village.openCard();
-        hospital = village.house("hospital-a");
-    }
 
-    @AfterEach
-    void close() {
-        village.close();
+        card = village.openCard();
     }
 
     private void read(long at, String organization, CardId whose, String reason) {
         OrganizationId reader = new OrganizationId(organization);
-        hospital.write(session -> {
-            new Reads(session).add(new Reading(at, reader, "dr-miller", whose, "history", Optional.ofNullable(reason)));
-            return null;
-        });
+        hospital.run(session -> new Reads(session)
+                .add(new Reading(at, reader, "dr-miller", whose, "history", Optional.ofNullable(reason))));
     }
 
     private NamelessReads page(Optional<Long> earlier, int limit) {
-        return hospital.database().read(session -> NamelessReads.of(session, card, new Page(earlier, limit)));
+        return hospital.read(session -> NamelessReads.of(session, card, new Page(earlier, limit)));
     }
 
     @Test

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,9 @@ class ReadsElsewhereTest {
     private static final OrganizationId CLINIC = new OrganizationId("clinic");
     private static final CardId CARD = new CardId("6b1ed2a4-9c1d-4f6c-9d6f-0a1b2c3d4e5f");
 
+    @AutoClose
     private final Vertx vertx = Vertx.vertx();
+
     private final List<String> asked = new ArrayList<>();
     private HttpServer server;
     private int status = 200;
@@ -43,11 +45,6 @@ class ReadsElsewhereTest {
                 .requestHandler(this::answer)
                 .listen(0, "127.0.0.1")
                 .await();
-    }
-
-    @AfterEach
-    void stop() {
-        vertx.close().await();
     }
 
     private void answer(HttpServerRequest request) {

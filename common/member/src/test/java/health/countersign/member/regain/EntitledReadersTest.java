@@ -2,6 +2,7 @@ package health.countersign.member.regain;
 
 import static health.countersign.member.Village.change;
 import static health.countersign.member.Village.observation;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,6 +28,7 @@ import health.countersign.domain.Signature;
 import health.countersign.domain.Subject;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.card.RefusalReason;
@@ -34,15 +36,11 @@ import health.countersign.member.keys.KeyWrapper;
 import health.countersign.member.keys.OrganizationKeys;
 import health.countersign.member.keys.SectionStart;
 import health.countersign.member.store.engine.Session;
-import health.countersign.member.store.entry.Entries;
 import health.countersign.member.store.ledger.MissingContents;
 import health.countersign.member.store.ledger.SectionKeyTable;
 import health.countersign.member.store.proposal.Answers;
-import health.countersign.member.store.proposal.Outbox;
-import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.store.proposal.Touches;
 import health.countersign.member.submit.HandoverReader;
-import health.countersign.member.submit.Resubmitter;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.view.CardReport;
 import health.countersign.member.view.FindingTexts;
@@ -52,43 +50,31 @@ import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Recorded;
 import health.countersign.platform.log.Topic;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Who reads what of a card while members come and go, keys are replaced, and the card is handed over. */
-class EntitledReadersTest {
+@Tag("campaign")
+class EntitledReadersTest extends InVillage {
     private static final String LAB = "lab";
     private static final String AUTHOR = "hospital-a";
 
-    @TempDir
-    private Path directory;
-
     private final CardId card = CardId.random();
-    private Village village;
 
     @BeforeEach
     void foundAndLetALaboratoryJoin() throws Exception {
-        village = new Village(directory);
+
         village.amend(members -> members);
         Organization lab = village.newcomer(LAB);
         village.write(AUTHOR, Village.opening(card));
         write(AUTHOR, "old");
         village.amend(members -> Stream.concat(members, Stream.of(lab)));
-    }
-
-    @AfterEach
-    void close() {
-        village.close();
     }
 
     @Test
@@ -256,14 +242,10 @@ class EntitledReadersTest {
                         Answer.Refusal.class,
                         refusal ->
                                 assertThat(refusal.reasons()).containsExactly(RefusalReason.CONSENT_MISSING.finding()));
-        House author = village.house("clinic");
-        Resubmitter resubmitter = new Resubmitter(author.self(), author.author(), InstantSource.fixed(Village.NOW));
+
         Event refused = new Event.ProposalRejected(
                 Subject.of(late.proposal()), new Rejection.Refused(List.of(new OrganizationId(AUTHOR))));
-        List<Outbox.OutboxRecord> again =
-                author.write(session -> resubmitter.resubmit(session, new Proposals(session).ended(refused)));
-
-        ProposalSubmitted instead = House.signed(again.get(0));
+        ProposalSubmitted instead = village.house("clinic").resubmit(refused).get(0);
         assertThat(instead.proposal().header().readers()).isEmpty();
         assertThat(village.deliver(instead).values()).allMatch(Answer.Approval.class::isInstance);
     }
@@ -363,7 +345,7 @@ class EntitledReadersTest {
 
     private Submission handover(boolean history, String... parties) {
         String body = "{\"history\":%s,\"parties\":[\"%s\"]}".formatted(history, String.join("\",\"", parties));
-        return HandoverReader.read(village.house(AUTHOR).self(), card, body.getBytes(StandardCharsets.UTF_8));
+        return HandoverReader.read(village.house(AUTHOR).self(), card, body.getBytes(UTF_8));
     }
 
     private void handOver(boolean history, String... parties) {
@@ -420,8 +402,6 @@ class EntitledReadersTest {
     }
 
     private List<String> names(String organization, CardId of) {
-        return village.house(organization)
-                .write(session -> new Entries(session)
-                        .current(of).stream().map(Entries.Stored::name).toList());
+        return village.house(organization).names(of);
     }
 }

@@ -15,67 +15,56 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.KeyRequest;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.domain.Signature;
 import health.countersign.domain.Wrap;
 import health.countersign.domain.Wrap.Purpose;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.keys.KeyWrapper;
 import health.countersign.member.keys.SectionKeys;
 import health.countersign.member.regain.KeyGiver.Gift;
 import health.countersign.member.regain.KeyTaker.Taken;
-import health.countersign.member.store.entry.Entries;
 import health.countersign.member.store.ledger.MissingContents;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Recorded;
 import health.countersign.platform.log.Topic;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class RegainTest {
+class RegainTest extends InVillage {
     private static final List<String> OTHERS = List.of("hospital-a", "clinic", "billing-office", "insurer");
 
-    @TempDir
-    Path directory;
-
     private final CardId card = CardId.random();
-    private Village village;
+
     private House locked;
 
     @BeforeEach
     void found() throws Exception {
-        village = new Village(directory);
-        locked = village.house("hospital-b");
-    }
 
-    @AfterEach
-    void close() {
-        village.close();
+        locked = village.house("hospital-b");
     }
 
     @Test
     void aReaderWhoseWrapWasBrokenReadsAndWritesTheSectionAfterwards() {
-        ProposalSubmitted opening = withBrokenWraps(village.house("hospital-a").sign(opening(card)));
+        ProposalSubmitted opening = withBrokenWraps(hospital.sign(opening(card)));
         Answer refusal = village.deliver(opening).get("hospital-b");
         village.commit(opening);
         assertThat(refusal).isInstanceOf(Answer.Refusal.class);
-        assertThat(names()).isEmpty();
+        assertThat(locked.names(card)).isEmpty();
 
         KeyRequest request = asked().get(0);
         Taken taken = take(locked, given(request).keys().get(0));
 
         assertThat(request.contents()).as("the ciphertext is here").isEmpty();
         assertThat(taken.places()).containsExactly(Place.of(request));
-        assertThat(names()).containsExactly("Patient/p1");
+        assertThat(locked.names(card)).containsExactly("Patient/p1");
         assertThat(missing()).isEmpty();
         ProposalSubmitted own = locked.sign(
                 change(card, Village.entry("RelatedPerson", "r1", "\"patient\":{\"reference\":\"Patient/p1\"}")));
@@ -84,11 +73,11 @@ class RegainTest {
 
     @Test
     void whatWaitedForTheKeysIsAnswered() {
-        ProposalSubmitted opening = withBrokenWraps(village.house("hospital-a").sign(opening(card)));
+        ProposalSubmitted opening = withBrokenWraps(hospital.sign(opening(card)));
         village.deliver(opening);
         village.commit(opening);
-        ProposalSubmitted next = village.house("hospital-a")
-                .sign(change(card, Village.entry("Patient", "p1", "\"birthDate\":\"1980-01-01\",\"active\":true")));
+        ProposalSubmitted next = hospital.sign(
+                change(card, Village.entry("Patient", "p1", "\"birthDate\":\"1980-01-01\",\"active\":true")));
         assertThat(village.deliver(next)).doesNotContainKey("hospital-b");
 
         Taken taken = take(locked, given(asked().get(0)).keys().get(0));
@@ -102,10 +91,10 @@ class RegainTest {
     @Test
     void aViewThatWasLostTogetherWithTheLogIsWholeAgain() {
         List<ProposalSubmitted> changes = new ArrayList<>();
-        changes.add(village.house("hospital-a").sign(opening(card)));
+        changes.add(hospital.sign(opening(card)));
         othersTake(changes.get(0));
         for (int i = 0; i < 3; i++) {
-            changes.add(village.house("hospital-a").sign(change(card, observation("o" + i, "final"))));
+            changes.add(hospital.sign(change(card, observation("o" + i, "final"))));
             othersTake(changes.get(i + 1));
         }
         assertThat(missing()).hasSize(4);
@@ -117,7 +106,7 @@ class RegainTest {
         }
 
         assertThat(missing()).isEmpty();
-        assertThat(names())
+        assertThat(locked.names(card))
                 .containsExactlyInAnyOrder("Patient/p1", "Observation/o0", "Observation/o1", "Observation/o2");
         assertThat(asked()).isEmpty();
     }
@@ -125,12 +114,8 @@ class RegainTest {
     @Test
     void nobodyAnswersWhoeverIsNoReaderOrDidNotSign() {
         village.openCard();
-        ProposalSubmitted opening = village.house("hospital-a").sign(opening(card));
-        village.deliver(opening);
-        village.commit(opening);
-        ProposalSubmitted start = village.house("hospital-a").sign(change(card, observation("o", "final")));
-        village.deliver(start);
-        village.commit(start);
+        village.agree("hospital-a", opening(card));
+        village.agree("hospital-a", change(card, observation("o", "final")));
 
         KeyRequest entitled = request("clinic", "clinic", Section.MEDICAL);
         KeyRequest stranger = request("insurer", "insurer", Section.MEDICAL);
@@ -143,7 +128,7 @@ class RegainTest {
 
     @Test
     void withEachAttemptAnotherReaderIsFirst() {
-        ProposalSubmitted opening = village.house("hospital-a").sign(opening(card));
+        ProposalSubmitted opening = hospital.sign(opening(card));
         othersTake(opening);
         List<String> first = new ArrayList<>();
 
@@ -159,12 +144,18 @@ class RegainTest {
 
     @Test
     void keysThatAreNotThoseOfTheSectionAreNotTaken() {
-        ProposalSubmitted opening = village.house("hospital-a").sign(opening(card));
+        ProposalSubmitted opening = hospital.sign(opening(card));
         othersTake(opening);
         List<Event> right = given(asked().get(0)).keys().get(0);
         KeysGiven keys = (KeysGiven) right.get(0);
         KeysGiven exchanged = new KeysGiven(wrapped(Purpose.INDEX), keys.section());
-        KeysGiven unsigned = new KeysGiven(keys.index(), with(keys.section(), new OrganizationId("insurer")));
+        KeysGiven unsigned = new KeysGiven(
+                keys.index(),
+                with(
+                        keys.section(),
+                        new OrganizationId("insurer"),
+                        keys.section().sealed(),
+                        keys.section().signature()));
         ContentGiven other = new ContentGiven(opening.proposal().id(), Bytes.of(new byte[100]));
 
         assertThat(take(locked, List.of(keys, other)).places())
@@ -173,9 +164,9 @@ class RegainTest {
         assertThat(take(locked, List.of(unsigned)).places()).as("not signed").isEmpty();
         take(locked, List.of(exchanged, right.get(1)));
 
-        assertThat(names()).as("another index key").isEmpty();
+        assertThat(locked.names(card)).as("another index key").isEmpty();
         take(locked, right);
-        assertThat(names()).containsExactly("Patient/p1");
+        assertThat(locked.names(card)).containsExactly("Patient/p1");
     }
 
     private Wrap wrapped(Purpose purpose) {
@@ -193,7 +184,7 @@ class RegainTest {
                 insurer.self().document().organization(locked.self().id()).orElseThrow());
     }
 
-    private static Wrap with(Wrap wrap, OrganizationId wrapper) {
+    private static Wrap with(Wrap wrap, OrganizationId wrapper, Bytes sealed, Signature signature) {
         return new Wrap(
                 wrap.consortium(),
                 wrap.card(),
@@ -201,14 +192,14 @@ class RegainTest {
                 wrap.purpose(),
                 wrap.key(),
                 wrap.reader(),
-                wrap.sealed(),
+                sealed,
                 wrapper,
-                wrap.signature());
+                signature);
     }
 
     /** As an author does that encrypts to the wrong key: all is signed, and one reader cannot open it. */
     private ProposalSubmitted withBrokenWraps(ProposalSubmitted submitted) {
-        House author = village.house("hospital-a");
+        House author = hospital;
         List<Wrap> wraps = submitted.wraps().stream()
                 .map(wrap -> wrap.reader().equals(locked.self().id()) ? broken(wrap, author) : wrap)
                 .toList();
@@ -216,34 +207,15 @@ class RegainTest {
     }
 
     private static Wrap broken(Wrap wrap, House author) {
-        Wrap garbage = new Wrap(
-                wrap.consortium(),
-                wrap.card(),
-                wrap.section(),
-                wrap.purpose(),
-                wrap.key(),
-                wrap.reader(),
-                Bytes.of(new byte[80]),
-                wrap.wrapper(),
-                wrap.signature());
-        return new Wrap(
-                garbage.consortium(),
-                garbage.card(),
-                garbage.section(),
-                garbage.purpose(),
-                garbage.key(),
-                garbage.reader(),
-                garbage.sealed(),
-                garbage.wrapper(),
-                author.keys().approval().sign(garbage.signedBytes()));
+        Wrap garbage = with(wrap, wrap.wrapper(), Bytes.of(new byte[80]), wrap.signature());
+        return with(
+                wrap, wrap.wrapper(), garbage.sealed(), author.keys().approval().sign(garbage.signedBytes()));
     }
 
     /** The log shows it to all but one, and the ledger shows it to everybody. */
     private void othersTake(ProposalSubmitted submitted) {
         OTHERS.forEach(other -> village.house(other).take(submitted));
-        Set<String> all = new HashSet<>(OTHERS);
-        all.add("hospital-b");
-        village.commit(submitted, all);
+        village.commit(submitted);
     }
 
     /** What is asked for at the second look. */
@@ -259,22 +231,17 @@ class RegainTest {
 
     private KeyRequest request(String reader, String signer, Section section, int attempt) {
         House house = village.house(signer);
-        KeyRequest unsigned = new KeyRequest(
+        Function<Signature, KeyRequest> request = signature -> new KeyRequest(
                 house.self().document().version(),
                 card,
                 section,
                 new OrganizationId(reader),
                 List.of(),
                 attempt,
-                house.keys().approval().sign(new byte[1]));
-        return new KeyRequest(
-                unsigned.consortium(),
-                unsigned.card(),
-                unsigned.section(),
-                unsigned.reader(),
-                unsigned.contents(),
-                unsigned.attempt(),
-                house.keys().approval().sign(unsigned.signedBytes()));
+                signature);
+        return request.apply(house.keys()
+                .approval()
+                .sign(request.apply(Signature.of(new byte[64])).signedBytes()));
     }
 
     /** What the one gives whose turn it is first. */
@@ -303,11 +270,6 @@ class RegainTest {
     private static Taken take(House house, List<Event> events) {
         Recorded record = new Recorded(new Position(Topic.KEYS, 0, 0), Village.NOW, events);
         return house.write(session -> new KeyTaker(house.self(), session).take(record, house.reviewer()));
-    }
-
-    private List<String> names() {
-        return locked.write(session -> new Entries(session)
-                .current(card).stream().map(Entries.Stored::name).toList());
     }
 
     private List<MissingContents.Missing> missing() {

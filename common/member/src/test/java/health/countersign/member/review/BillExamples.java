@@ -1,5 +1,8 @@
 package health.countersign.member.review;
 
+import static health.countersign.member.review.RuleExamplesTest.NOWHERE;
+import static health.countersign.member.review.RuleExamplesTest.setting;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.member.review.RuleExamplesTest.Example;
@@ -28,15 +31,12 @@ final class BillExamples {
                         BillExamples::claim,
                         scene -> scene.onCard(procedure().put("status", "entered-in-error"))),
                 new Example("citation-outdated", BillExamples::claim, scene -> scene.correctedOnCard(procedure())),
-                new Example(
+                setting(
                         "care-code-differs",
                         BillExamples::claim,
-                        scene -> scene.set(
-                                itemOf("procedureSequence") + "/productOrService/coding/0/code", "232717009")),
-                new Example(
-                        "care-of-another-visit",
-                        BillExamples::claim,
-                        scene -> scene.set("/item/0/encounter/0/reference", otherVisit())),
+                        itemOf("procedureSequence") + "/productOrService/coding/0/code",
+                        "232717009"),
+                setting("care-of-another-visit", BillExamples::claim, "/item/0/encounter/0/reference", otherVisit()),
                 new Example(
                         "claim-period-differs",
                         BillExamples::claim,
@@ -56,10 +56,7 @@ final class BillExamples {
                         scene -> scene.edit(claim -> claim.putObject("provider").put("reference", "urn:uuid:another"))),
                 new Example(
                         "items-do-not-add-up", BillExamples::claim, scene -> scene.edit(BillExamples::netEverywhere)),
-                new Example(
-                        "amount-out-of-range",
-                        BillExamples::claim,
-                        scene -> scene.set("/total/value", new BigDecimal("1e99"))),
+                setting("amount-out-of-range", BillExamples::claim, "/total/value", new BigDecimal("1e99")),
                 new Example(
                         "item-net-differs",
                         BillExamples::claim,
@@ -73,44 +70,31 @@ final class BillExamples {
 
     private static Stream<Example> payments() {
         return Stream.of(
-                new Example(
-                        "payment-names-no-claim",
-                        BillExamples::payment,
-                        scene -> scene.set("/request/reference", "Claim/never-made")),
+                setting("payment-names-no-claim", BillExamples::payment, "/request/reference", "Claim/never-made"),
                 new Example(
                         "paid-twice",
                         BillExamples::payment,
                         scene -> scene.onCard(RealPatient.payment().put("id", "payment-0"))),
                 new Example("claim-replaced", BillExamples::payment, scene -> scene.onCard(corrected())),
-                new Example(
-                        "payment-exceeds-claim",
-                        BillExamples::payment,
-                        scene -> scene.set("/amount/value", new BigDecimal("999999.99"))),
-                new Example(
-                        "payment-currency-differs",
-                        BillExamples::payment,
-                        scene -> scene.set("/amount/currency", "EUR")));
+                setting("payment-exceeds-claim", BillExamples::payment, "/amount/value", new BigDecimal("999999.99")),
+                setting("payment-currency-differs", BillExamples::payment, "/amount/currency", "EUR"));
     }
 
     private static Stream<Example> answers() {
         return Stream.of(
-                new Example(
-                        "answer-names-no-claim",
-                        BillExamples::answer,
-                        scene -> scene.set("/claim/reference", "urn:uuid:0e1764a6-0000-4000-8000-82db60700002")),
+                setting("answer-names-no-claim", BillExamples::answer, "/claim/reference", NOWHERE),
                 new Example("answer-without-claim", BillExamples::answer, scene -> scene.without("claim")),
-                new Example(
-                        "answer-differs",
-                        BillExamples::answer,
-                        scene -> scene.set("/total/0/amount/value", new BigDecimal("10.00"))),
-                new Example(
+                setting("answer-differs", BillExamples::answer, "/total/0/amount/value", new BigDecimal("10.00")),
+                setting(
                         "answer-items-differ",
                         BillExamples::answer,
-                        scene -> scene.set("/item/0/productOrService/coding/0/code", "232717009")),
-                new Example(
+                        "/item/0/productOrService/coding/0/code",
+                        "232717009"),
+                setting(
                         "answer-pays-more",
                         BillExamples::smallAnswer,
-                        scene -> scene.set("/payment/amount/value", new BigDecimal("999999.99"))),
+                        "/payment/amount/value",
+                        new BigDecimal("999999.99")),
                 new Example(
                         "answered-twice",
                         BillExamples::answer,
@@ -126,9 +110,8 @@ final class BillExamples {
                 new Example(
                         "coverage-of-another",
                         BillExamples::answer,
-                        scene -> scene.edit(answer -> coverage(answer)
-                                .putObject("beneficiary")
-                                .put("reference", "urn:uuid:0e1764a6-0000-4000-8000-82db60700002"))));
+                        scene -> scene.edit(answer ->
+                                coverage(answer).putObject("beneficiary").put("reference", NOWHERE))));
     }
 
     /** A claim that takes the place of the real one, which it names as its prior. */

@@ -1,5 +1,6 @@
 package health.countersign.member.review;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +13,6 @@ import health.countersign.member.review.resource.FhirReference;
 import health.countersign.member.review.resource.FhirReference.Kind;
 import health.countersign.member.review.resource.SectionTable;
 import health.countersign.member.review.resource.Span;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -114,6 +114,6 @@ class FhirReadingTest {
     }
 
     private static JsonNode json(String text) {
-        return FhirJson.read(text.getBytes(StandardCharsets.UTF_8));
+        return FhirJson.read(text.getBytes(UTF_8));
     }
 }

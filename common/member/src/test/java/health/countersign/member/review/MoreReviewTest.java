@@ -9,6 +9,7 @@ import health.countersign.member.review.resource.CitedEntry;
 import health.countersign.member.review.rule.Facts;
 import health.countersign.member.review.rule.SharedRules;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class MoreReviewTest {
     void whoMayNotReadCareRefusesAClaimForCareThatNeverHappened() {
         Scene scene = Scene.withoutMedical(RealPatient.claim()).uncited();
 
-        assertThat(scene.ask(BOOK).refusals()).extracting(Finding::code).containsOnly("care-uncited");
+        assertThat(refusals(scene)).containsOnly("care-uncited");
     }
 
     @Test
@@ -54,7 +55,7 @@ class MoreReviewTest {
                 .set("/item/0/encounter/0/reference", visit.replace("urn:uuid:", "Encounter/"))
                 .onCard(RealPatient.claim());
 
-        assertThat(scene.ask(BOOK).refusals()).extracting(Finding::code).containsExactly("billed-twice");
+        assertThat(refusals(scene)).containsExactly("billed-twice");
     }
 
     @Test
@@ -63,7 +64,7 @@ class MoreReviewTest {
                 .set("/id", "again")
                 .onCard(RealPatient.claim().put("status", "cancelled"));
 
-        assertThat(scene.ask(BOOK).refusals()).isEmpty();
+        assertThat(refusals(scene)).isEmpty();
     }
 
     @Test
@@ -83,10 +84,10 @@ class MoreReviewTest {
                 .onCard(RealPatient.claim());
         Scene priorAgain = Scene.of(RealPatient.claim()).onCard(BillExamples.corrected());
 
-        assertThat(byId.ask(BOOK).refusals()).isEmpty();
-        assertThat(byNumber.ask(BOOK).refusals()).isEmpty();
-        assertThat(thirdOne.ask(BOOK).refusals()).isEmpty();
-        assertThat(priorAgain.ask(BOOK).refusals()).isEmpty();
+        assertThat(refusals(byId)).isEmpty();
+        assertThat(refusals(byNumber)).isEmpty();
+        assertThat(refusals(thirdOne)).isEmpty();
+        assertThat(refusals(priorAgain)).isEmpty();
     }
 
     @ParameterizedTest
@@ -102,12 +103,10 @@ class MoreReviewTest {
         ObjectNode later = BillExamples.corrected();
         later.putObject("provider").put(other, another);
 
-        assertThat(Scene.of(later.deepCopy()).onCard(earlier).ask(BOOK).refusals())
-                .extracting(Finding::code)
-                .contains("replaces-foreign-claim");
+        assertThat(refusals(Scene.of(later.deepCopy()).onCard(earlier))).contains("replaces-foreign-claim");
         if (way.equals(other)) {
             later.remove("related");
-            assertThat(Scene.of(later).onCard(earlier).ask(BOOK).refusals()).isEmpty();
+            assertThat(refusals(Scene.of(later).onCard(earlier))).isEmpty();
         }
     }
 
@@ -115,7 +114,7 @@ class MoreReviewTest {
     void aClaimThatNamesNoPriorIsStillBilledTwiceBesideAReplacedOne() {
         Scene scene = Scene.of(RealPatient.claim()).set("/id", "again").onCard(BillExamples.corrected());
 
-        assertThat(scene.ask(BOOK).refusals()).extracting(Finding::code).containsExactly("billed-twice");
+        assertThat(refusals(scene)).containsExactly("billed-twice");
     }
 
     @Test
@@ -123,7 +122,7 @@ class MoreReviewTest {
         Scene payment =
                 Scene.of(RealPatient.payment()).onCard(BillExamples.corrected().put("status", "entered-in-error"));
 
-        assertThat(payment.ask(BOOK).refusals()).isEmpty();
+        assertThat(refusals(payment)).isEmpty();
     }
 
     @Test
@@ -136,9 +135,9 @@ class MoreReviewTest {
         Scene answer = Scene.of(RealPatient.answer().put("created", "2030-01-03T10:00:00Z"))
                 .onCard(corrected);
 
-        assertThat(before.ask(BOOK).refusals()).isEmpty();
-        assertThat(after.ask(BOOK).refusals()).extracting(Finding::code).containsExactly("claim-replaced");
-        assertThat(answer.ask(BOOK).refusals()).extracting(Finding::code).containsExactly("claim-replaced");
+        assertThat(refusals(before)).isEmpty();
+        assertThat(refusals(after)).containsExactly("claim-replaced");
+        assertThat(refusals(answer)).containsExactly("claim-replaced");
     }
 
     @Test
@@ -148,12 +147,9 @@ class MoreReviewTest {
                 .set("/id", "again")
                 .onCard(insuredBy("coverage", "Second plan"));
 
-        assertThat(byInsurer
-                        .edit(claim -> claim.putObject("insurer").put("display", "First plan"))
-                        .ask(BOOK)
-                        .refusals())
+        assertThat(refusals(byInsurer.edit(claim -> claim.putObject("insurer").put("display", "First plan"))))
                 .isEmpty();
-        assertThat(byCoverage.ask(BOOK).refusals()).isEmpty();
+        assertThat(refusals(byCoverage)).isEmpty();
     }
 
     private static ObjectNode insuredBy(String field, String name) {
@@ -179,13 +175,10 @@ class MoreReviewTest {
         item.putObject("productOrService").put("text", "Interpreter");
         later.putArray("item").add(item);
 
-        assertThat(Scene.of(later).ask(BOOK).refusals()).isEmpty();
-        assertThat(Scene.of(later)
+        assertThat(refusals(Scene.of(later))).isEmpty();
+        assertThat(refusals(Scene.of(later)
                         .edit(claim -> ((ObjectNode) claim.at("/item/0"))
-                                .set("productOrService", RealPatient.claim().at("/item/0/productOrService")))
-                        .ask(BOOK)
-                        .refusals())
-                .extracting(Finding::code)
+                                .set("productOrService", RealPatient.claim().at("/item/0/productOrService")))))
                 .containsExactly("billed-twice");
     }
 
@@ -199,7 +192,7 @@ class MoreReviewTest {
         Scene scene = Scene.of(RealPatient.claim()).onCard(RealPatient.claim());
         scene.touching(scene.name(), Optional.of(RealPatient.change(scene.name())));
 
-        assertThat(scene.ask(BOOK).refusals()).isEmpty();
+        assertThat(refusals(scene)).isEmpty();
     }
 
     @Test
@@ -213,8 +206,8 @@ class MoreReviewTest {
                 .set("/amount/value", total.subtract(new BigDecimal("10.00")));
         Scene all = Scene.of(RealPatient.payment()).onCard(first);
 
-        assertThat(rest.ask(BOOK).refusals()).isEmpty();
-        assertThat(all.ask(BOOK).refusals()).extracting(Finding::code).containsExactly("payment-exceeds-claim");
+        assertThat(refusals(rest)).isEmpty();
+        assertThat(refusals(all)).containsExactly("payment-exceeds-claim");
     }
 
     @Test
@@ -226,7 +219,7 @@ class MoreReviewTest {
                     .put("value", 1.5 * claim.path("item").size());
         });
 
-        assertThat(scene.ask(BOOK).refusals()).isEmpty();
+        assertThat(refusals(scene)).isEmpty();
     }
 
     @Test
@@ -234,7 +227,7 @@ class MoreReviewTest {
         Scene ended = Scene.of(RealPatient.answer()).edit(answer -> period(answer, "2001-01-01", "2002-01-01"));
         Scene reaches = Scene.of(RealPatient.answer()).edit(answer -> period(answer, "2001-01-01", null));
 
-        assertThat(ended.ask(BOOK).refusals()).isEmpty();
+        assertThat(refusals(ended)).isEmpty();
         assertThat(ended.ask(BOOK).remarks()).extracting(Finding::code).contains("coverage-not-in-force");
         assertThat(reaches.ask(BOOK).remarks()).extracting(Finding::code).doesNotContain("coverage-not-in-force");
     }
@@ -297,5 +290,9 @@ class MoreReviewTest {
                 ((ObjectNode) contained).putObject("period").put("start", start).put("end", end);
             }
         });
+    }
+
+    private static List<String> refusals(Scene scene) {
+        return scene.ask(BOOK).refusals().stream().map(Finding::code).toList();
     }
 }

@@ -1,5 +1,7 @@
 package health.countersign.member.review;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ChangeId;
@@ -8,7 +10,6 @@ import health.countersign.member.review.resource.FhirJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -68,7 +69,7 @@ final class RealPatient {
 
     /** The change that made an entry. */
     static ChangeId change(String name) {
-        return new ChangeId(Digest.of(name.getBytes(StandardCharsets.UTF_8)).hex());
+        return new ChangeId(Digest.of(name.getBytes(UTF_8)).hex());
     }
 
     private static JsonNode read() {

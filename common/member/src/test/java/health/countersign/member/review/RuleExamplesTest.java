@@ -20,6 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** For each shared rule an example of a real patient that it lets pass, and the same with one thing wrong. */
 class RuleExamplesTest {
+    /** An id that no entry of the patient has. */
+    static final String NOWHERE = "urn:uuid:0e1764a6-0000-4000-8000-82db60700002";
+
     private static final RuleSettings SETTINGS = RuleSettings.defaults();
     private static final Map<String, ReviewRule> RULES = Stream.concat(
                     ShapeRules.all().stream(),
@@ -31,6 +34,11 @@ class RuleExamplesTest {
         public String toString() {
             return code;
         }
+    }
+
+    /** An example that is spoiled by one value. */
+    static Example setting(String code, Supplier<Scene> right, String pointer, Object value) {
+        return new Example(code, right, scene -> scene.set(pointer, value));
     }
 
     static Stream<Example> examples() {
@@ -87,33 +95,26 @@ class RuleExamplesTest {
 
     private static Stream<Example> entries() {
         return Stream.of(
-                new Example("entry-malformed", RuleExamplesTest::observation, scene -> scene.set("/id", "no id")),
-                new Example(
-                        "type-unsupported",
-                        RuleExamplesTest::observation,
-                        scene -> scene.set("/resourceType", "Basic")),
+                setting("entry-malformed", RuleExamplesTest::observation, "/id", "no id"),
+                setting("type-unsupported", RuleExamplesTest::observation, "/resourceType", "Basic"),
                 new Example("section-wrong", RuleExamplesTest::observation, scene -> scene.in(Section.BILLING)),
                 new Example("entry-twice", RuleExamplesTest::observation, scene -> scene.edit(scene::besides)));
     }
 
     private static Stream<Example> references() {
         return Stream.of(
-                new Example(
-                        "reference-unresolved",
-                        RuleExamplesTest::observation,
-                        scene -> scene.set("/encounter/reference", "urn:uuid:0e1764a6-0000-4000-8000-82db60700002")),
-                new Example(
+                setting("reference-unresolved", RuleExamplesTest::observation, "/encounter/reference", NOWHERE),
+                setting(
                         "reference-outside",
                         RuleExamplesTest::report,
-                        scene -> scene.set("/encounter/reference", "Encounter?identifier=urn:oid:1.2.3|77")),
-                new Example(
+                        "/encounter/reference",
+                        "Encounter?identifier=urn:oid:1.2.3|77"),
+                setting(
                         "reference-form-unknown",
                         RuleExamplesTest::report,
-                        scene -> scene.set("/performer/0/reference", "the laboratory next door")),
-                new Example(
-                        "patient-foreign",
-                        RuleExamplesTest::observation,
-                        scene -> scene.set("/subject/reference", "urn:uuid:0e1764a6-0000-4000-8000-82db60700002")),
+                        "/performer/0/reference",
+                        "the laboratory next door"),
+                setting("patient-foreign", RuleExamplesTest::observation, "/subject/reference", NOWHERE),
                 new Example(
                         "patient-uncertain",
                         RuleExamplesTest::observation,

@@ -7,65 +7,56 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
 import health.countersign.member.seal.AppliedLane.Step;
 import health.countersign.member.store.ledger.Lanes;
 import health.countersign.member.store.ledger.Lanes.Head;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class AppliedLaneTest {
+class AppliedLaneTest extends InVillage {
     private static final int LANE = 0;
-
-    @TempDir
-    private Path directory;
 
     /** Two replicas share a read model, and readers may see an older state of it. */
     @Test
     void knowsWhatItAppliedAndLearnsWhatOthersDid() throws Exception {
-        try (Village village = new Village(directory)) {
-            Village.House clinic = village.house("clinic");
-            clinic.write(session -> {
-                new Lanes(session).begin(LANE, new Head(head(0), 0, 0));
-                return null;
-            });
-            List<AppliedLane> replicas = List.of(new AppliedLane(LANE), new AppliedLane(LANE));
-            Random random = new Random(5);
-            for (int seq = 1; seq <= 30; seq++) {
-                AppliedLane mover = replicas.get(random.nextInt(2));
-                String before = head(seq - 1);
-                String head = latest(clinic, mover, LaneState::head);
-                assertThat(head).isEqualTo(before);
+        Village.House clinic = village.house("clinic");
+        clinic.run(session -> new Lanes(session).begin(LANE, new Head(head(0), 0, 0)));
+        List<AppliedLane> replicas = List.of(new AppliedLane(LANE), new AppliedLane(LANE));
+        Random random = new Random(5);
+        for (int seq = 1; seq <= 30; seq++) {
+            AppliedLane mover = replicas.get(random.nextInt(2));
+            String before = head(seq - 1);
+            String head = latest(clinic, mover, LaneState::head);
+            assertThat(head).isEqualTo(before);
 
-                ProposalSubmitted opening = village.house("hospital-a").sign(Village.opening(CardId.random()));
-                village.commit(opening, Set.of("clinic"));
-                Head next = new Head(head(seq), seq, seq);
-                clinic.write(session -> new Lanes(session).advance(LANE, new Head(before, 0, 0), next));
-                Proposal proposal = opening.proposal();
-                if (random.nextInt(4) == 0) {
-                    latest(clinic, mover, LaneState::head); // the store says it first
-                }
-                mover.goOn(new Step(before, next.transaction(), List.of(proposal), 1));
+            ProposalSubmitted opening = hospital.sign(Village.opening(CardId.random()));
+            village.commit(opening, Set.of("clinic"));
+            Head next = new Head(head(seq), seq, seq);
+            clinic.write(session -> new Lanes(session).advance(LANE, new Head(before, 0, 0), next));
+            Proposal proposal = opening.proposal();
+            if (random.nextInt(4) == 0) {
+                latest(clinic, mover, LaneState::head); // the store says it first
+            }
+            mover.goOn(new Step(before, next.transaction(), List.of(proposal), 1));
 
-                boolean known = clinic.database()
-                        .readCommitted(session -> mover.look(session, false, state -> shows(state, next, proposal)));
-                assertThat(known).isTrue();
-                for (AppliedLane replica : replicas) {
-                    boolean learned = latest(clinic, replica, state -> shows(state, next, proposal));
-                    assertThat(learned).isTrue();
-                }
+            boolean known = clinic.database()
+                    .readCommitted(session -> mover.look(session, false, state -> shows(state, next, proposal)));
+            assertThat(known).isTrue();
+            for (AppliedLane replica : replicas) {
+                boolean learned = latest(clinic, replica, state -> shows(state, next, proposal));
+                assertThat(learned).isTrue();
             }
         }
     }
 
     private static <T> T latest(Village.House house, AppliedLane lane, Function<LaneState, T> judging) {
-        return house.database().read(session -> lane.look(session, true, judging));
+        return house.read(session -> lane.look(session, true, judging));
     }
 
     private static boolean shows(LaneState state, Head head, Proposal opening) {

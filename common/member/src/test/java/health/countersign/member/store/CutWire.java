@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.commons.io.IOUtils;
 
 /** A wire to a server that can be cut at the client's end: the server notices nothing and does what it was told. */
 public final class CutWire implements AutoCloseable {
@@ -38,7 +39,7 @@ public final class CutWire implements AutoCloseable {
 
     /** Every connection of now ends for its client; new ones work. */
     public void cut() {
-        clients.forEach(CutWire::closeQuietly);
+        clients.forEach(IOUtils::closeQuietly);
         clients.clear();
     }
 
@@ -51,7 +52,7 @@ public final class CutWire implements AutoCloseable {
     public void close() throws IOException {
         door.close();
         cut();
-        servers.forEach(CutWire::closeQuietly);
+        servers.forEach(IOUtils::closeQuietly);
     }
 
     private void accept() {
@@ -81,14 +82,6 @@ public final class CutWire implements AutoCloseable {
             }
         } catch (IOException cut) {
             return;
-        }
-    }
-
-    private static void closeQuietly(Socket socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

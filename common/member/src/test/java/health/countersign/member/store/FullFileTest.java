@@ -1,14 +1,14 @@
 package health.countersign.member.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.store.engine.Durability;
+import health.countersign.member.Stores;
 import health.countersign.member.store.engine.StoreSettings;
 import health.countersign.member.store.reads.Reads;
 import health.countersign.member.store.reads.Reads.Reading;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,7 +63,7 @@ class FullFileTest {
                         view)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        String said = new String(reader.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String said = new String(reader.getInputStream().readAllBytes(), UTF_8);
         assertThat(said).endsWith(" StoreAwayException");
         int told = Integer.parseInt(said.substring(said.lastIndexOf('\n') + 1, said.lastIndexOf(' ')));
 
@@ -81,6 +81,6 @@ class FullFileTest {
     }
 
     private static StoreSettings settings(Path directory) {
-        return StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS);
+        return Stores.in(directory);
     }
 }

@@ -3,7 +3,7 @@ package health.countersign.member.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import health.countersign.member.store.engine.Durability;
+import health.countersign.member.Stores;
 import health.countersign.member.store.engine.SqliteEngine;
 import health.countersign.member.store.engine.StoreSettings;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +35,10 @@ class KilledStoreTest {
     Path directory;
 
     private Path view;
+
+    @AutoClose
     private Database database;
+
     private int lives;
 
     @BeforeEach
@@ -46,11 +49,6 @@ class KilledStoreTest {
                         .mapToInt(name -> session.update("INSERT INTO meta (name, value) VALUES (?, '0')", name))
                         .sum())
                 .get();
-    }
-
-    @AfterEach
-    void close() {
-        database.close();
     }
 
     @Test
@@ -198,6 +196,6 @@ class KilledStoreTest {
     }
 
     private static StoreSettings settings(Path directory) {
-        return StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS);
+        return Stores.in(directory);
     }
 }

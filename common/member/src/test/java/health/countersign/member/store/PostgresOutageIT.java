@@ -1,5 +1,7 @@
 package health.countersign.member.store;
 
+import static health.countersign.processes.Eventually.until;
+import static health.countersign.processes.Eventually.waitFor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -24,8 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
@@ -41,9 +42,12 @@ class PostgresOutageIT {
 
     private static final int AT_A_TIME = 20;
 
+    @AutoClose
     private static PostgresViews views;
 
     private PostgresSettings settings;
+
+    @AutoClose
     private Database database;
 
     @BeforeAll
@@ -51,22 +55,10 @@ class PostgresOutageIT {
         views = PostgresViews.start();
     }
 
-    @AfterAll
-    static void stop() {
-        if (views != null) {
-            views.close();
-        }
-    }
-
     @BeforeEach
     void open() throws Exception {
         settings = views.fresh(IMPATIENT, 1);
         database = Database.open(StoreSettings.postgres(settings));
-    }
-
-    @AfterEach
-    void close() {
-        database.close();
     }
 
     /** What a writer was told of its works, by number. */
@@ -77,12 +69,12 @@ class PostgresOutageIT {
         AtomicBoolean enough = new AtomicBoolean();
         AtomicInteger acknowledged = new AtomicInteger();
         CompletableFuture<Told> writing = CompletableFuture.supplyAsync(() -> writeUntil(enough, acknowledged));
-        await().atMost(PATIENCE).until(() -> acknowledged.get() > 500);
+        until(() -> acknowledged.get() > 500);
 
         views.server().kill();
         views.server().startAgain();
         int before = acknowledged.get();
-        await().atMost(PATIENCE).until(() -> acknowledged.get() > before + 500);
+        until(() -> acknowledged.get() > before + 500);
         enough.set(true);
 
         Told told = writing.join();
@@ -253,15 +245,6 @@ class PostgresOutageIT {
             return Database.open(StoreSettings.postgres(settings));
         } catch (Exception e) {
             // Only the test that waits for it can say what that means.
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static boolean waitFor(CountDownLatch latch) {
-        try {
-            latch.await();
-            return true;
-        } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
     }

@@ -16,13 +16,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.flywaydb.core.api.FlywayException;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PostgresStoreIT extends StoreContract {
+
+    @AutoClose
     private static PostgresViews views;
 
     private PostgresSettings settings;
@@ -30,13 +32,6 @@ class PostgresStoreIT extends StoreContract {
     @BeforeAll
     static void start() {
         views = PostgresViews.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        if (views != null) {
-            views.close();
-        }
     }
 
     @Override

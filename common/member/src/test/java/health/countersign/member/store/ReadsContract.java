@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChainAudit;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.Stores;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.engine.StoreSettings;
 import health.countersign.member.store.reads.EarlierReads;
@@ -15,8 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 public abstract class ReadsContract {
     public static final CardId CARD = CardId.random();
 
+    @AutoClose
     public Database database;
 
     /** The same store at each call of one test. */
@@ -32,11 +35,6 @@ public abstract class ReadsContract {
     @BeforeEach
     public final void open() throws Exception {
         database = Database.open(settings());
-    }
-
-    @AfterEach
-    final void close() {
-        database.close();
     }
 
     @Test
@@ -67,10 +65,9 @@ public abstract class ReadsContract {
     @Test
     void readsThatTheViewHoldsAreTakenOverOnceAndOutliveIt() throws Exception {
         List<Reading> earlier = List.of(reading(1, "a"), reading(2, "b"), reading(2, "b"), reading(3, "c"));
-        write(session -> {
+        run(session -> {
             new Reads(session).add(reading(9, "after the change of versions"));
             earlier.forEach(reading -> recordInView(session, reading));
-            return null;
         });
 
         for (int start = 0; start < 3; start++) {
@@ -79,10 +76,9 @@ public abstract class ReadsContract {
         }
         assertThat(recorded()).hasSize(5).containsAll(earlier);
         write(session -> recordInView(session, reading(4, "d")));
-        write(session -> {
+        run(session -> {
             new EarlierReads(session).takeOver(CARD);
             new EarlierReads(session).takeOver(CARD);
-            return null;
         });
         assertThat(recorded()).hasSize(6).contains(reading(4, "d"));
 
@@ -115,5 +111,9 @@ public abstract class ReadsContract {
 
     public final <T> T write(Function<Session, T> work) throws Exception {
         return database.write(work).get();
+    }
+
+    public final void run(Consumer<Session> work) {
+        Stores.run(database, work);
     }
 }

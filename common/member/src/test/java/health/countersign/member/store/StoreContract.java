@@ -1,5 +1,6 @@
 package health.countersign.member.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,7 +32,6 @@ import health.countersign.member.store.proposal.Outbox.OutboxRecord;
 import health.countersign.member.store.proposal.Signed;
 import health.countersign.member.store.reads.Reads;
 import health.countersign.member.store.reads.Reads.Reading;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,11 +157,10 @@ public abstract class StoreContract extends ResourceContract {
         OutboxRecord parcel = new OutboxRecord(CHANGE, Integer.MAX_VALUE, CARD, Bytes.of(bytes));
         LedgerPosition far = new LedgerPosition(3, Long.MAX_VALUE, "ab".repeat(32), Long.MAX_VALUE);
 
-        write(session -> {
+        run(session -> {
             put(session, name);
             new Outbox(session).add(parcel);
             new Changes(session).addTransaction(far, List.of(new OrganizationId("clinic")));
-            return null;
         });
 
         assertThat(names()).containsExactly(name);
@@ -177,15 +176,9 @@ public abstract class StoreContract extends ResourceContract {
     void whatIsSaidAgainKeepsTheOrderInWhichItWasSigned() throws Exception {
         for (int i = 20; i > 0; i--) {
             OutboxRecord parcel = new OutboxRecord(change(i), 0, CARD, Bytes.of(new byte[] {(byte) i}));
-            write(session -> {
-                new Outbox(session).add(parcel);
-                return null;
-            });
+            run(session -> new Outbox(session).add(parcel));
         }
-        write(session -> {
-            new Outbox(session).remove(change(13));
-            return null;
-        });
+        run(session -> new Outbox(session).remove(change(13)));
 
         assertThat(database.<List<Byte>>read(session -> new Signed(session)
                         .all(card -> 0).stream()
@@ -204,12 +197,11 @@ public abstract class StoreContract extends ResourceContract {
     @Test
     void entriesSortByTheirBytesAndTheLatestCommittedOneIsCurrent() throws Exception {
         List<String> ids = List.of("B", "a", "10", "a-1", "A", "9", "a.1", "b");
-        write(session -> {
+        run(session -> {
             for (int place = 0; place < ids.size(); place++) {
                 commit(session, 1, place, ids.get(place));
             }
             commit(session, 2, 0, "a");
-            return null;
         });
 
         List<Stored> current = database.read(session -> new Entries(session).current(CARD));
@@ -229,10 +221,9 @@ public abstract class StoreContract extends ResourceContract {
     void aLaneGoesOnFromItsHeadOnly() throws Exception {
         Lanes.Head genesis = new Lanes.Head("00".repeat(32), 0, 0);
         Lanes.Head first = new Lanes.Head("11".repeat(32), 1, 10);
-        write(session -> {
+        run(session -> {
             new Lanes(session).begin(0, genesis);
             new Lanes(session).begin(0, first);
-            return null;
         });
 
         boolean moved = write(session -> new Lanes(session).advance(0, genesis, first));
@@ -247,7 +238,7 @@ public abstract class StoreContract extends ResourceContract {
     @Test
     void anAnswerUnderAKeyIsKeptOnceAndForgottenWithTime() throws Exception {
         Once.Key key = new Once.Key("clinic", "dr who", "k");
-        Made made = new Made("digest", CHANGE, Bytes.of("answer".getBytes(StandardCharsets.UTF_8)));
+        Made made = new Made("digest", CHANGE, Bytes.of("answer".getBytes(UTF_8)));
         write(session -> keep(session, key, made, 1_000));
 
         assertThatThrownBy(() -> write(session -> keep(session, key, made, 2_000)))
@@ -267,14 +258,13 @@ public abstract class StoreContract extends ResourceContract {
         LedgerPosition position = new LedgerPosition(1, 5, "cd".repeat(32), 0);
         Changes.StoredViolation whole = new Changes.StoredViolation(position, -1, Optional.empty(), "lane");
         Changes.StoredViolation one = new Changes.StoredViolation(position, 0, Optional.of(CHANGE), "quorum");
-        write(session -> {
+        run(session -> {
             new Reads(session).add(reading);
             new Reads(session).add(stated);
             Stream.of(whole, one, one)
                     .forEach(violation -> new Changes(session).addViolation(violation, Optional.of(CARD)));
             new Changes(session)
                     .addViolation(new Changes.StoredViolation(position, 1, Optional.empty(), "lane"), Optional.empty());
-            return null;
         });
 
         assertThat(database.<List<Reading>>read(session -> new Reads(session).of(CARD)))
@@ -364,14 +354,13 @@ public abstract class StoreContract extends ResourceContract {
     @Test
     void aLooseFileIsDueWhenItsTimeIsOverAndNoSooner() throws Exception {
         Digest file = Digest.of(new byte[1]);
-        write(session -> {
+        run(session -> {
             new LooseFiles(session).add(file, Instant.ofEpochMilli(100));
             new Attachments(session).release(Instant.ofEpochMilli(100));
             assertThat(new Attachments(session).wanted(Instant.ofEpochMilli(100), true, 1))
                     .isEmpty();
             assertThat(new LooseFiles(session).due(Instant.ofEpochMilli(99))).isEmpty();
             assertThat(new LooseFiles(session).due(Instant.ofEpochMilli(101))).containsExactly(file);
-            return null;
         });
     }
 }

@@ -3,6 +3,7 @@ package health.countersign.member.submit;
 import static health.countersign.member.Village.change;
 import static health.countersign.member.Village.entry;
 import static health.countersign.member.Village.observation;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,52 +14,28 @@ import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.content.Content;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class AuthorTest {
-    @TempDir
-    Path directory;
+class AuthorTest extends InVillage {
 
-    private Village village;
-    private House hospital;
     private CardId card;
 
     @BeforeEach
     void openCard() throws Exception {
-        village = village();
-        hospital = village.house("hospital-a");
+
         card = village.openCard();
-    }
-
-    /** Where the proposals go. */
-    Village village() throws Exception {
-        return new Village(directory);
-    }
-
-    @AfterEach
-    void close() {
-        leave(village);
-    }
-
-    /** No test comes back to its village. */
-    void leave(Village left) {
-        left.close();
     }
 
     @Test
@@ -113,20 +90,7 @@ class AuthorTest {
     @Test
     void partiesThatCannotSatisfyThePolicyAreTurnedAway() {
         Parties two = Parties.of(List.of(new OrganizationId("hospital-a"), new OrganizationId("insurer")));
-        Submission opening = Village.opening(CardId.random());
-        Submission lonely = new Submission(
-                opening.card(),
-                Optional.of(two),
-                Section.IDENTITY,
-                "",
-                opening.entries(),
-                opening.resources(),
-                Set.of(),
-                List.of(),
-                Map.of(),
-                Set.of(),
-                Duration.ofHours(1),
-                Optional.empty());
+        Submission lonely = Village.opening(CardId.random(), two, Village.patient());
 
         assertThat(problem(() -> hospital.sign(lonely))).isEqualTo("policy-unsatisfiable");
     }
@@ -144,8 +108,7 @@ class AuthorTest {
     @Test
     void whatAnotherOrganizationWroteIsReplacedOnlyByWhoNamesIt() {
         House clinic = village.house("clinic");
-        ProposalSubmitted penicillin = hospital.sign(change(card, allergy("penicillin")));
-        village.deliver(penicillin);
+        ProposalSubmitted penicillin = village.propose("hospital-a", change(card, allergy("penicillin")));
         ChangeId version = penicillin.proposal().id();
 
         assertMissingBase(clinic, version);
@@ -217,27 +180,11 @@ class AuthorTest {
     }
 
     private Submission pinned(String name, ChangeId base) {
-        return pinned(observation("o1", "amended"), Map.of(name, Optional.of(base)));
+        return change(card, Map.of(name, Optional.of(base)), observation("o1", "amended"));
     }
 
     private Submission pinned(Content.Entry entry, Optional<ChangeId> base) {
-        return pinned(entry, Map.of(entry.name(), base));
-    }
-
-    private Submission pinned(Content.Entry entry, Map<String, Optional<ChangeId>> bases) {
-        return new Submission(
-                card,
-                Optional.empty(),
-                Section.MEDICAL,
-                "",
-                List.of(entry),
-                List.of(entry.resource()),
-                Set.of(),
-                List.of(),
-                bases,
-                Set.of(),
-                Duration.ofHours(1),
-                Optional.empty());
+        return change(card, Map.of(entry.name(), base), entry);
     }
 
     private Header header(Submission submission) {
@@ -245,7 +192,7 @@ class AuthorTest {
     }
 
     private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
+        return text.getBytes(UTF_8);
     }
 
     private static String problem(Runnable call) {

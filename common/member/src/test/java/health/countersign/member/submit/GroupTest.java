@@ -13,42 +13,29 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Subject;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
-import health.countersign.member.Village.House;
 import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.store.proposal.Repeats;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Changes that stand together, at their author. */
-class GroupTest {
-
-    @TempDir
-    private Path directory;
+class GroupTest extends InVillage {
 
     private final CardId card = CardId.random();
-    private Village village;
-    private House author;
+
     private List<ProposalSubmitted> group;
 
     @BeforeEach
     void signAPatientWithAnObservation() throws Exception {
-        village = new Village(directory);
-        village.amend(members -> members);
-        author = village.house("hospital-a");
-        group = author.signTogether(Village.opening(card), change(card, observation("o1", "final")));
-    }
 
-    @AfterEach
-    void close() {
-        village.close();
+        village.amend(members -> members);
+
+        group = hospital.signTogether(Village.opening(card), change(card, observation("o1", "final")));
     }
 
     @Test
@@ -68,10 +55,7 @@ class GroupTest {
     void itIsProposedAgainAsAWholeWhenAllOfItHasEnded() {
         group.forEach(village::deliver);
         Proposal last = group.get(1).proposal();
-        author.write(session -> {
-            new Repeats(session).add(last.id(), Duration.ofHours(1));
-            return null;
-        });
+        hospital.run(session -> new Repeats(session).add(last.id(), Duration.ofHours(1)));
 
         assertThat(end(new Event.ProposalExpired(Subject.of(last), Village.NOW)))
                 .isEmpty();
@@ -107,9 +91,6 @@ class GroupTest {
     private List<ProposalSubmitted> end(Event outcome) {
         Stream.of("hospital-b", "clinic", "billing-office", "insurer")
                 .forEach(other -> village.house(other).write(session -> new Proposals(session).ended(outcome)));
-        Resubmitter resubmitter = new Resubmitter(author.self(), author.author(), InstantSource.fixed(Village.NOW));
-        return author.write(session -> resubmitter.resubmit(session, new Proposals(session).ended(outcome))).stream()
-                .map(House::signed)
-                .toList();
+        return hospital.resubmit(outcome);
     }
 }

@@ -13,54 +13,38 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Subject;
+import health.countersign.member.InVillage;
+import health.countersign.member.Stores;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.store.Database;
-import health.countersign.member.store.engine.Durability;
-import health.countersign.member.store.engine.StoreSettings;
 import health.countersign.member.store.entry.Entries;
 import health.countersign.member.store.entry.Entries.Stored;
 import health.countersign.member.store.proposal.Outbox.OutboxRecord;
 import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.store.proposal.Repeats;
 import health.countersign.member.store.proposal.Repeats.Ended;
-import health.countersign.platform.log.EventCodec;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What an organization does with its proposals that nobody decided. */
-class ResubmitterTest {
+class ResubmitterTest extends InVillage {
     private static final Duration ANSWERS = Duration.ofDays(1);
 
-    @TempDir
-    Path directory;
-
-    private Village village;
-    private House hospital;
     private CardId card;
     private Resubmitter resubmitter;
 
     @BeforeEach
     void openCard() throws Exception {
-        village = new Village(directory);
-        hospital = village.house("hospital-a");
+
         card = village.openCard();
         resubmitter = new Resubmitter(hospital.self(), hospital.author(), InstantSource.fixed(Village.NOW));
-    }
-
-    @AfterEach
-    void close() {
-        village.close();
     }
 
     @Test
@@ -133,9 +117,7 @@ class ResubmitterTest {
     void aNewerVersionIsNotOverwrittenWithAnOldOne() {
         Proposal old = standing("preliminary");
         end(expired(old));
-        ProposalSubmitted newer = hospital.sign(change(card, observation("o1", "final")));
-        village.deliver(newer);
-        village.commit(newer);
+        village.agree("hospital-a", change(card, observation("o1", "final")));
 
         assertThat(instead(old)).isEmpty();
         assertThat(later(old)).isEmpty();
@@ -208,8 +190,7 @@ class ResubmitterTest {
     /** It was proposed again already, by the service whose read model was lost. */
     @Test
     void aViewThatIsMadeAnewProposesNothingAgain() throws Exception {
-        ProposalSubmitted opening = hospital.sign(Village.opening(CardId.random()));
-        village.deliver(opening);
+        ProposalSubmitted opening = village.propose("hospital-a", Village.opening(CardId.random()));
         CardId opened = opening.proposal().header().card();
         ProposalSubmitted first = village.house("hospital-b").sign(change(opened, observation("o1", "final")));
         ProposalSubmitted second = hospital.sign(change(opened, observation("o2", "final")));
@@ -218,8 +199,7 @@ class ResubmitterTest {
                 Subject.of(second.proposal()),
                 new Rejection.Stale(first.proposal().id()));
 
-        try (Database anew =
-                Database.open(StoreSettings.sqlite(directory.resolve("anew").resolve("view.db"), Durability.PROCESS))) {
+        try (Database anew = Database.open(Stores.in(directory.resolve("anew")))) {
             Optional<OutboxRecord> again = anew.write(session -> {
                         List.of(opening, first, second)
                                 .forEach(known -> hospital.reviewer().take(session, known, Village.NOW));
@@ -236,26 +216,11 @@ class ResubmitterTest {
     }
 
     private ProposalSubmitted theirs(String status) {
-        ProposalSubmitted theirs = village.house("hospital-b").sign(change(card, observation("o1", status)));
-        village.deliver(theirs);
-        return theirs;
+        return village.propose("hospital-b", change(card, observation("o1", status)));
     }
 
     private Submission on(ChangeId base, String status) {
-        Submission unseen = change(card, observation("o1", status));
-        return new Submission(
-                card,
-                Optional.empty(),
-                unseen.section(),
-                unseen.reason(),
-                unseen.entries(),
-                unseen.resources(),
-                Set.of(),
-                List.of(),
-                Map.of("Observation/o1", Optional.of(base)),
-                Set.of(),
-                unseen.deadline(),
-                Optional.empty());
+        return change(card, Map.of("Observation/o1", Optional.of(base)), observation("o1", status));
     }
 
     private Proposal standing(String status) {
@@ -264,10 +229,7 @@ class ResubmitterTest {
 
     private Proposal standing(Submission submission) {
         Proposal proposal = propose(submission);
-        hospital.write(session -> {
-            new Repeats(session).add(proposal.id(), ANSWERS);
-            return null;
-        });
+        hospital.run(session -> new Repeats(session).add(proposal.id(), ANSWERS));
         return proposal;
     }
 
@@ -276,9 +238,7 @@ class ResubmitterTest {
     }
 
     private Proposal propose(Submission submission) {
-        ProposalSubmitted submitted = hospital.sign(submission);
-        village.deliver(submitted);
-        return submitted.proposal();
+        return village.propose("hospital-a", submission).proposal();
     }
 
     private static Event expired(Proposal proposal) {
@@ -299,17 +259,13 @@ class ResubmitterTest {
     private Optional<Proposal> instead(Proposal proposal) {
         return hospital.write(session -> resubmitter.resubmit(session, proposal.id())).stream()
                 .findFirst()
-                .map(ResubmitterTest::proposal);
+                .map(parcel -> House.signed(parcel).proposal());
     }
 
     private Optional<Proposal> later(Proposal proposal) {
         return hospital.write(session -> resubmitter.resubmitLater(session, proposal.id())).stream()
                 .findFirst()
-                .map(ResubmitterTest::proposal);
-    }
-
-    private static Proposal proposal(OutboxRecord parcel) {
-        return ((ProposalSubmitted) EventCodec.decode(parcel.record().array()).get(0)).proposal();
+                .map(parcel -> House.signed(parcel).proposal());
     }
 
     private List<Object> entries(Proposal proposal) {

@@ -4,6 +4,7 @@ import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.ConsortiumDocument;
@@ -14,7 +15,6 @@ import health.countersign.ledger.LaptopConsortium;
 import health.countersign.ledger.LaptopEpoch;
 import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.review.resource.MemberReference;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -63,7 +63,7 @@ class UsualPartiesTest {
                 Map.of(HOSPITAL_A, List.of(HOSPITAL_B, INSURER)));
         assertThat(ConsortiumDocument.of(document.tree())).isEqualTo(document);
         byte[] patient =
-                ("{'resourceType':'Patient'" + more + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+                ("{'resourceType':'Patient'" + more + "}").replace('\'', '"').getBytes(UTF_8);
         return UsualParties.of(Epoch.first(document), HOSPITAL_A, List.of(FhirJson.read(patient)))
                 .listed()
                 .orElseThrow();

@@ -10,47 +10,42 @@ import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Subject;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.store.proposal.Signed;
 import health.countersign.platform.log.EventCodec;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** The author was told that a change is withdrawn, and then the log loses that: others could still approve it. */
-class WithdrawnTest {
-    @TempDir
-    Path directory;
+/** The hospital was told that a change is withdrawn, and then the log loses that: others could still approve it. */
+class WithdrawnTest extends InVillage {
 
     @Test
     void itsAuthorHasTheWordsToTakeItBackAgain() throws Exception {
-        try (Village village = new Village(directory)) {
-            House author = village.house("hospital-a");
-            ProposalSubmitted change = author.sign(change(village.openCard(), observation("o1", "final")));
-            village.deliver(change);
-            author.write(session ->
-                    author.author().withdraw(session, change.proposal().id()));
-            author.write(session -> new Proposals(session)
-                    .ended(new ProposalRejected(
-                            Subject.of(change.proposal()),
-                            new Rejection.Refused(List.of(author.self().id())))));
 
-            assertThat(said(author, Village.NOW.minus(Duration.ofDays(1))))
-                    .singleElement()
-                    .isInstanceOfSatisfying(
-                            ApprovalRefused.class,
-                            refused -> assertThat(refused.refusal().change())
-                                    .isEqualTo(change.proposal().id()));
-            assertThat(said(author, Village.NOW))
-                    .as("nobody can approve it any more")
-                    .isEmpty();
-            assertThat(said(village.house("clinic"), Instant.EPOCH)).isEmpty();
-        }
+        ProposalSubmitted change =
+                village.propose("hospital-a", change(village.openCard(), observation("o1", "final")));
+        hospital.write(
+                session -> hospital.author().withdraw(session, change.proposal().id()));
+        hospital.write(session -> new Proposals(session)
+                .ended(new ProposalRejected(
+                        Subject.of(change.proposal()),
+                        new Rejection.Refused(List.of(hospital.self().id())))));
+
+        assertThat(said(hospital, Village.NOW.minus(Duration.ofDays(1))))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        ApprovalRefused.class,
+                        refused -> assertThat(refused.refusal().change())
+                                .isEqualTo(change.proposal().id()));
+        assertThat(said(hospital, Village.NOW))
+                .as("nobody can approve it any more")
+                .isEmpty();
+        assertThat(said(village.house("clinic"), Instant.EPOCH)).isEmpty();
     }
 
     private static List<Event> said(House house, Instant since) {

@@ -11,44 +11,28 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Finding;
 import health.countersign.domain.Signature;
-import health.countersign.member.Village;
-import health.countersign.member.Village.House;
+import health.countersign.member.InVillage;
 import health.countersign.member.store.proposal.Answers;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Whoever opens a card sees what others found odd about its entries. */
-class CardRemarksTest {
+class CardRemarksTest extends InVillage {
     private static final Finding ODD = new Finding("outside-visit", "/entries/1/effectiveDateTime");
     private static final Finding WHOLE = Finding.of("claim-period-differs");
 
-    @TempDir
-    Path directory;
-
-    private Village village;
-    private House hospital;
     private CardId card;
     private ProposalSubmitted submitted;
 
     @BeforeEach
     void submit() throws Exception {
-        village = new Village(directory);
-        hospital = village.house("hospital-a");
-        card = village.openCard();
-        submitted = hospital.sign(change(card, observation("o1", "final"), observation("o2", "final")));
-        village.deliver(submitted);
-    }
 
-    @AfterEach
-    void close() {
-        village.close();
+        card = village.openCard();
+        submitted = village.propose("hospital-a", change(card, observation("o1", "final"), observation("o2", "final")));
     }
 
     @Test
@@ -94,10 +78,7 @@ class CardRemarksTest {
     }
 
     private void hear(Approval approval) {
-        hospital.write(session -> {
-            new Answers(session).add(approval, Instant.EPOCH);
-            return null;
-        });
+        hospital.run(session -> new Answers(session).add(approval, Instant.EPOCH));
     }
 
     private List<String> remarks(String list, String id) {

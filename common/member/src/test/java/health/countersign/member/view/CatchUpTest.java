@@ -1,22 +1,20 @@
 package health.countersign.member.view;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.Stores;
 import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.store.Database;
 import health.countersign.member.store.Filling;
-import health.countersign.member.store.engine.Durability;
-import health.countersign.member.store.engine.StoreSettings;
 import health.countersign.member.store.ledger.Changes;
 import health.countersign.member.store.reads.RecordOfReads;
 import health.countersign.member.view.CatchUp.State;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CatchUpTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final OrganizationId CLINIC = new OrganizationId("clinic");
 
@@ -40,7 +37,7 @@ class CatchUpTest {
 
     @BeforeEach
     void open() throws Exception {
-        database = Database.open(StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS));
+        database = Database.open(Stores.in(directory));
         view = new CatchUp(vertx, new StoreExecutor(vertx, "test", database), CLINIC);
     }
 
@@ -59,11 +56,11 @@ class CatchUpTest {
         log = Future.failedFuture("no broker");
         Future<Void> answers = start();
 
-        await().atMost(PATIENCE).until(() -> view.away().contains("log"));
+        until(() -> view.away().contains("log"));
         assertThat(view.state()).isEqualTo(State.FILLING);
         log = Future.succeededFuture(true);
 
-        await().atMost(PATIENCE).until(answers::succeeded);
+        until(answers::succeeded);
         assertThat(view.state()).isEqualTo(State.CURRENT);
         boolean filled = database.read(session -> new Filling(session).isOver());
         assertThat(filled).isTrue();
@@ -77,7 +74,7 @@ class CatchUpTest {
 
         Future<Void> answers = start();
 
-        await().atMost(PATIENCE).until(answers::isComplete);
+        until(answers::isComplete);
         assertThat(answers.cause()).hasMessageContaining("record of who read what is missing");
         assertThat(view.state()).isEqualTo(State.FILLING);
     }
@@ -86,39 +83,33 @@ class CatchUpTest {
     @Test
     void anOrganizationThatSealsWhileItReadsTheLogForTheFirstTimeIsNew() {
         Future<Void> answers = start();
-        await().atMost(PATIENCE)
-                .until(() -> !database.<Boolean>read(session -> new RecordOfReads(session).isDoubtful()));
+        until(() -> !database.<Boolean>read(session -> new RecordOfReads(session).isDoubtful()));
 
         seal();
         log = Future.succeededFuture(true);
 
-        await().atMost(PATIENCE).until(answers::isComplete);
+        until(answers::isComplete);
         assertThat(answers.succeeded()).isTrue();
     }
 
     private void seal() {
-        database.write(session -> {
-                    new Changes(session).addTransaction(new LedgerPosition(0, 1, "a".repeat(64), 7), Set.of(CLINIC));
-                    return null;
-                })
-                .join();
+        Stores.run(
+                database,
+                session -> new Changes(session)
+                        .addTransaction(new LedgerPosition(0, 1, "a".repeat(64), 7), Set.of(CLINIC)));
     }
 
     @Test
     void aWholeViewIsAskedWhileTheLogIsAwayAndIsCurrentAfterwards() {
-        database.write(session -> {
-                    new Filling(session).end();
-                    return null;
-                })
-                .join();
+        Stores.run(database, session -> new Filling(session).end());
         log = Future.failedFuture("no broker");
         Future<Void> answers = start();
 
-        await().atMost(PATIENCE).until(answers::succeeded);
+        until(answers::succeeded);
         assertThat(view.state()).isEqualTo(State.BEHIND);
         log = Future.succeededFuture(true);
 
-        await().atMost(PATIENCE).until(() -> view.state() == State.CURRENT);
+        until(() -> view.state() == State.CURRENT);
         assertThat(view.away()).isEmpty();
     }
 }

@@ -11,44 +11,27 @@ import health.countersign.domain.Citation;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.LeafField;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.Village;
-import health.countersign.member.Village.House;
+import health.countersign.member.InVillage;
 import health.countersign.member.review.resource.FhirReference;
 import health.countersign.platform.http.ProblemException;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Whom a hospital shows leaves of a medical change. */
-class CitationServiceTest {
+class CitationServiceTest extends InVillage {
     private static final Set<LeafField> CODE = Set.of(LeafField.CODE);
 
-    @TempDir
-    Path directory;
-
-    private Village village;
-    private House hospital;
     private CardId card;
     private ChangeId change;
 
     @BeforeEach
     void confirm() throws Exception {
-        village = new Village(directory);
-        hospital = village.house("hospital-a");
-        card = village.openCard();
-        ProposalSubmitted submitted = hospital.sign(change(card, observation("o1", "final")));
-        village.deliver(submitted);
-        village.commit(submitted);
-        change = submitted.proposal().id();
-    }
 
-    @AfterEach
-    void close() {
-        village.close();
+        card = village.openCard();
+        ProposalSubmitted submitted = village.agree("hospital-a", change(card, observation("o1", "final")));
+        change = submitted.proposal().id();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package health.countersign.member.view;
 
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Answer;
@@ -11,6 +12,7 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Signature;
 import health.countersign.ledger.Draft;
 import health.countersign.ledger.Transaction;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
 import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.MemberIdentity;
@@ -20,51 +22,40 @@ import health.countersign.member.store.ledger.Lanes;
 import health.countersign.member.store.ledger.Lanes.Head;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Two replicas of a service apply the ledger to one read model. */
-class LaneApplierTest {
+class LaneApplierTest extends InVillage {
     private static final long FOR_EVER = Duration.ofDays(1).toMillis();
 
-    @TempDir
-    private Path directory;
-
     private final Vertx vertx = Vertx.vertx();
-    private Village village;
+
     private Village.House clinic;
 
     @BeforeEach
     void start() throws Exception {
-        village = new Village(directory);
+
         clinic = village.house("clinic");
     }
 
     @AfterEach
     void stop() throws Exception {
         await(vertx.close());
-        village.close();
     }
 
     @Test
     void whoWaitsAtOneHearsOfWhatTheOtherApplied() throws Exception {
         CardId card = CardId.random();
-        Proposal opening =
-                village.house("hospital-a").sign(Village.opening(card)).proposal();
+        Proposal opening = hospital.sign(Village.opening(card)).proposal();
         int lane = clinic.self().lane(card);
         String genesis = clinic.self().consortium().lanes().get(lane);
-        clinic.write(session -> {
-            new Lanes(session).begin(lane, new Head(genesis, 0, 0));
-            return null;
-        });
+        clinic.run(session -> new Lanes(session).begin(lane, new Head(genesis, 0, 0)));
         ChangeWaiters here = new ChangeWaiters(vertx, () -> Future.succeededFuture(List.of()));
         Future<Void> waiting = here.next(opening.id(), FOR_EVER);
         Transaction tx = transaction(opening, lane, genesis);
@@ -101,9 +92,5 @@ class LaneApplierTest {
                 .assemble(draft, seals, self.signatures())
                 .transaction()
                 .orElseThrow();
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
 }

@@ -5,35 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.Answer;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.store.proposal.Answers;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class StatusReportTest {
+class StatusReportTest extends InVillage {
     @Test
-    void whoIsAskedAndHasNotAnsweredForHalfAMinuteIsSilent(@TempDir Path directory) throws Exception {
-        try (Village village = new Village(directory)) {
-            House own = village.house("hospital-a");
-            ProposalSubmitted opening = own.sign(Village.opening(CardId.random()));
-            Answer answer = village.deliver(opening).get("clinic");
-            own.write(session -> {
-                new Answers(session).add(answer, Village.NOW.plusSeconds(1));
-                return null;
-            });
+    void whoIsAskedAndHasNotAnsweredForHalfAMinuteIsSilent() throws Exception {
+        House own = village.house("hospital-a");
+        ProposalSubmitted opening = own.sign(Village.opening(CardId.random()));
+        Answer answer = village.deliver(opening).get("clinic");
+        own.run(session -> new Answers(session).add(answer, Village.NOW.plusSeconds(1)));
 
-            assertThat(members(own, 10, "silentSince")).isEmpty();
-            assertThat(members(own, 31, "silentSince")).containsOnly(Map.entry("hospital-b", Village.NOW));
-            assertThat(members(own, 31, "lastHeard"))
-                    .containsOnly(
-                            Map.entry("hospital-a", Village.NOW), Map.entry("clinic", Village.NOW.plusSeconds(1)));
-        }
+        assertThat(members(own, 10, "silentSince")).isEmpty();
+        assertThat(members(own, 31, "silentSince")).containsOnly(Map.entry("hospital-b", Village.NOW));
+        assertThat(members(own, 31, "lastHeard"))
+                .containsOnly(Map.entry("hospital-a", Village.NOW), Map.entry("clinic", Village.NOW.plusSeconds(1)));
     }
 
     /** The members that have this time, so many seconds after the proposal. */

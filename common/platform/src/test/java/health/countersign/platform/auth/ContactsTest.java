@@ -1,7 +1,7 @@
 package health.countersign.platform.auth;
 
-import static health.countersign.platform.auth.TokenFixture.await;
 import static health.countersign.platform.auth.TokenFixture.refusal;
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Amendment.Contact;

@@ -1,35 +1,18 @@
 package health.countersign.platform.auth;
 
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.platform.auth.TokenException.Reason;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tokens that tell an application who has logged in open nothing, also if they name this service and its scopes. */
-class IdTokenTest {
-    @TempDir
-    Path directory;
-
-    private TokenFixture tokens;
-
-    @BeforeEach
-    void anIssuer() throws Exception {
-        tokens = new TokenFixture(directory);
-    }
-
-    @AfterEach
-    void close() {
-        TokenFixture.await(tokens.vertx.close());
-    }
+class IdTokenTest extends TokenFixture {
 
     /** Each with the claims by which its provider's tokens differ from each other. */
     @ParameterizedTest(name = "{0}")
@@ -48,7 +31,7 @@ class IdTokenTest {
             Keycloak, to refresh  | {"typ": "Refresh", "scope": "cards:read"}
             """)
     void isRefused(String provider, String claims) {
-        assertThat(tokens.refusal(token(Map.of(), claims))).isEqualTo(Reason.ID_TOKEN);
+        assertThat(refusal(token(Map.of(), claims))).isEqualTo(Reason.ID_TOKEN);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -64,36 +47,34 @@ class IdTokenTest {
             a SMART server        | {"client_id": "app", "scope": "patient/*.read openid fhirUser", "patient": "1"}
             """)
     void anAccessTokenOfTheSameProviderIsTaken(String provider, String claims) {
-        Authenticator authenticator = tokens.authenticator();
+        Authenticator authenticator = authenticator();
 
-        assertThat(TokenFixture.await(authenticator.authenticate(token(Map.of(), claims))))
-                .isNotNull();
+        assertThat(await(authenticator.authenticate(token(Map.of(), claims)))).isNotNull();
     }
 
     /** RFC 9068 has a type for them, and then nothing else is looked at. */
     @Test
     void anAccessTokenCanSaySoInItsHeader() {
-        Authenticator authenticator = tokens.authenticator();
+        Authenticator authenticator = authenticator();
 
         String token = token(Map.of("typ", "at+jwt"), "{\"roles\": [\"cards:read\"]}");
 
-        assertThat(TokenFixture.await(authenticator.authenticate(token)).may("cards:read"))
-                .isTrue();
+        assertThat(await(authenticator.authenticate(token)).may("cards:read")).isTrue();
     }
 
     /** An ID token is for the application that asked for it: that it names no API is not what is wrong with it. */
     @Test
     void theKindIsNamedBeforeTheAudience() {
-        assertThat(tokens.refusal(token(Map.of(), "{\"aud\": \"app\", \"nonce\": \"n\"}")))
+        assertThat(refusal(token(Map.of(), "{\"aud\": \"app\", \"nonce\": \"n\"}")))
                 .isEqualTo(Reason.ID_TOKEN);
     }
 
     private String token(Map<String, Object> header, String claims) {
-        Map<String, Object> all = tokens.claims("jti", "1");
+        Map<String, Object> all = claims("jti", "1");
         all.remove("scope");
         all.putAll(new JsonObject(claims).getMap());
-        Map<String, Object> head = new HashMap<>(Map.of("alg", "ES256", "kid", tokens.key.id()));
+        Map<String, Object> head = new HashMap<>(Map.of("alg", "ES256", "kid", key.id()));
         head.putAll(header);
-        return tokens.signed(head, all);
+        return signed(head, all);
     }
 }

@@ -1,8 +1,9 @@
 package health.countersign.platform.auth;
 
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.JWK;
@@ -15,7 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,9 @@ import org.junit.jupiter.api.Test;
 class KeyRotationTest {
     private static final Duration GRACE = Duration.ofHours(2);
 
+    @AutoClose
     private final Vertx vertx = Vertx.vertx();
+
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2031-05-04T03:02:01Z"));
     private final AtomicInteger fetches = new AtomicInteger();
     private final AtomicReference<String> published = new AtomicReference<>();
@@ -37,16 +40,10 @@ class KeyRotationTest {
         first = new ECKeyGenerator(Curve.P_256).keyID("first").generate();
         second = new ECKeyGenerator(Curve.P_256).keyID("second").generate();
         published.set(SignedTokens.jwks(first));
-        issuer = TokenFixture.await(
-                vertx.createHttpServer().requestHandler(this::answer).listen(0, "127.0.0.1"));
+        issuer = await(vertx.createHttpServer().requestHandler(this::answer).listen(0, "127.0.0.1"));
         String address = "http://127.0.0.1:%d/keys".formatted(issuer.actualPort());
         keys = new KeySet(vertx, now::get, address, GRACE);
-        TokenFixture.await(keys.read());
-    }
-
-    @AfterEach
-    void close() {
-        TokenFixture.await(vertx.close());
+        await(keys.read());
     }
 
     private void answer(HttpServerRequest request) {
@@ -55,7 +52,7 @@ class KeyRotationTest {
     }
 
     private boolean knows(JWK key) {
-        return TokenFixture.await(keys.find(key.getKeyID())).isPresent();
+        return await(keys.find(key.getKeyID())).isPresent();
     }
 
     private void passes(Duration time) {
@@ -77,7 +74,7 @@ class KeyRotationTest {
 
     @Test
     void whileTheIssuerCannotBeReachedItsKeysCount() {
-        TokenFixture.await(issuer.close());
+        await(issuer.close());
 
         assertThat(knows(second)).isFalse();
         for (int hour = 0; hour < 48; hour++) {
@@ -95,7 +92,7 @@ class KeyRotationTest {
         passes(Duration.ofMinutes(15));
 
         assertThat(keys.find("first").isComplete()).isTrue();
-        await().untilAsserted(() -> assertThat(fetches).hasValue(2));
+        eventually(() -> assertThat(fetches).hasValue(2));
         assertThat(knows(second)).isTrue();
     }
 
@@ -106,10 +103,10 @@ class KeyRotationTest {
 
         published.set("away");
         assertThat(knows(second)).isFalse();
-        assertThatThrownBy(() -> TokenFixture.await(keys.available())).isNotNull();
+        assertThatThrownBy(() -> await(keys.available())).isNotNull();
 
         published.set(address);
-        TokenFixture.await(keys.available());
+        await(keys.available());
         assertThat(keys.available().succeeded()).isTrue();
     }
 
@@ -140,7 +137,7 @@ class KeyRotationTest {
     void oneKeyThatSaysNothingTakesNoOtherAlong() {
         published.set(published.get().replace("[", "[{\"kty\":\"EC\",\"kid\":\"odd\",\"crv\":\"P-256\"},{\"kty\":7},"));
 
-        TokenFixture.await(keys.read());
+        await(keys.read());
 
         assertThat(knows(first)).isTrue();
     }

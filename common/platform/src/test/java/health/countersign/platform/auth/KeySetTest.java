@@ -1,5 +1,7 @@
 package health.countersign.platform.auth;
 
+import static health.countersign.platform.http.JsonText.objectAt;
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,7 +9,6 @@ import health.countersign.platform.auth.TokenException.Reason;
 import health.countersign.platform.settings.Settings;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonArray;
@@ -22,42 +23,23 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class KeySetTest {
-    @TempDir
-    Path directory;
-
-    private TokenFixture tokens;
-    private Vertx vertx;
-
-    @BeforeEach
-    void anIssuer() throws Exception {
-        tokens = new TokenFixture(directory);
-        vertx = tokens.vertx;
-    }
-
-    @AfterEach
-    void close() {
-        TokenFixture.await(vertx.close());
-    }
+class KeySetTest extends TokenFixture {
 
     @Test
     void keysAreFetchedFromAnAddress() throws Exception {
-        byte[] jwks = Files.readAllBytes(tokens.jwks);
-        KeySet keys = keysAt(serve(response -> response.setChunked(true).end(Buffer.buffer(jwks))));
+        byte[] published = Files.readAllBytes(jwks);
+        KeySet keys = keysAt(serve(response -> response.setChunked(true).end(Buffer.buffer(published))));
 
-        TokenFixture.await(keys.read());
+        await(keys.read());
 
-        assertThat(TokenFixture.await(keys.find(tokens.key.id()))).isPresent();
+        assertThat(await(keys.find(key.id()))).isPresent();
     }
 
     @Test
     void whenTheIssuerChangesItsKeyAllWhoAskWaitForOneFetch() throws Exception {
-        byte[] before = Files.readAllBytes(tokens.jwks);
+        byte[] before = Files.readAllBytes(jwks);
         JsonObject next =
                 new JsonObject(IssuerKey.at(directory.resolve("next.key")).jwk());
         AtomicInteger fetches = new AtomicInteger();
@@ -67,14 +49,13 @@ class KeySetTest {
                         : new JsonObject()
                                 .put("keys", new JsonArray().add(next))
                                 .toBuffer())));
-        TokenFixture.await(keys.read());
+        await(keys.read());
 
         List<Future<Optional<VerificationKey>>> found = Stream.generate(() -> keys.find(next.getString("kid")))
                 .limit(10)
                 .toList();
 
-        assertThat(found)
-                .allSatisfy(each -> assertThat(TokenFixture.await(each)).isPresent());
+        assertThat(found).allSatisfy(each -> assertThat(await(each)).isPresent());
         assertThat(fetches).hasValue(2);
     }
 
@@ -83,7 +64,7 @@ class KeySetTest {
         KeySet keys = keysAt(serve(response ->
                 response.setStatusCode(302).putHeader("location", "/elsewhere").end()));
 
-        assertThatThrownBy(() -> TokenFixture.await(keys.read()))
+        assertThatThrownBy(() -> await(keys.read()))
                 .rootCause()
                 .hasMessageMatching("no keys at http.*: HTTP status 302");
     }
@@ -92,22 +73,20 @@ class KeySetTest {
     void anEndlessAnswerIsCutOff() {
         KeySet keys = keysAt(serve(response -> response.setChunked(true).end("x".repeat(300_000))));
 
-        assertThatThrownBy(() -> TokenFixture.await(keys.read())).rootCause().hasMessageContaining("larger than");
+        assertThatThrownBy(() -> await(keys.read())).rootCause().hasMessageContaining("larger than");
     }
 
     @Test
     void anAnswerThatNeverEndsIsNotWaitedFor() {
         String address = serve(response -> response.setChunked(true).write("{\"keys\":"));
 
-        assertThatThrownBy(() -> TokenFixture.await(KeyFetch.get(vertx, address, Duration.ofSeconds(1))))
+        assertThatThrownBy(() -> await(KeyFetch.get(vertx, address, Duration.ofSeconds(1))))
                 .hasStackTraceContaining("no response from " + address + " within");
     }
 
     @Test
     void keysThatAreForOtherThingsAreNoKeys() throws Exception {
-        JsonObject good = new JsonObject(Buffer.buffer(Files.readAllBytes(tokens.jwks)))
-                .getJsonArray("keys")
-                .getJsonObject(0);
+        JsonObject good = objectAt(new JsonObject(Buffer.buffer(Files.readAllBytes(jwks))), "/keys/0");
         Path file = directory.resolve("others.json");
         JsonArray others = new JsonArray()
                 .add(good.copy().put("use", "enc"))
@@ -118,21 +97,16 @@ class KeySetTest {
         Files.write(file, new JsonObject().put("keys", others).toBuffer().getBytes());
         KeySet keys = new KeySet(vertx, InstantSource.system(), file.toString(), Duration.ZERO);
 
-        assertThatThrownBy(() -> TokenFixture.await(keys.read()))
-                .rootCause()
-                .hasMessageContaining("no key for RS256, ES256");
+        assertThatThrownBy(() -> await(keys.read())).rootCause().hasMessageContaining("no key for RS256, ES256");
     }
 
     @Test
     void aFileThatIsNotThereStopsTheStart() {
-        Map<String, Object> issuer =
-                Map.of("issuer", "i", "jwks", directory.resolve("none.json").toString());
-        AuthSettings settings =
-                Settings.of(AuthSettings.class, Map.of("audience", "api", "issuers", Map.of("i", issuer)));
+        AuthSettings settings = Pinned.auth("api", "i", directory.resolve("none.json"));
 
         Future<Authenticator> opened = Authenticator.open(vertx, settings, InstantSource.system());
 
-        assertThatThrownBy(() -> TokenFixture.await(opened)).rootCause().hasMessageContaining("none.json");
+        assertThatThrownBy(() -> await(opened)).rootCause().hasMessageContaining("none.json");
     }
 
     /** Its callers are told what is away, and those of others notice nothing. */
@@ -144,24 +118,22 @@ class KeySetTest {
                         response::end, () -> response.setStatusCode(503).end()));
         String silent = serve(response -> {});
         Map<String, Object> issuers = Map.of(
-                "ours", Map.of("issuer", TokenFixture.ISSUER, "jwks", tokens.jwks.toString()),
+                "ours", Map.of("issuer", ISSUER, "jwks", jwks.toString()),
                 "away", Map.of("issuer", "https://away.example", "jwks-uri", address),
                 "silent", Map.of("issuer", "https://silent.example", "jwks-uri", silent));
-        AuthSettings settings =
-                Settings.of(AuthSettings.class, Map.of("audience", TokenFixture.AUDIENCE, "issuers", issuers));
+        AuthSettings settings = Settings.of(AuthSettings.class, Map.of("audience", AUDIENCE, "issuers", issuers));
 
-        Future<Authenticator> opened = Authenticator.open(vertx, settings, tokens.clock);
+        Future<Authenticator> opened = Authenticator.open(vertx, settings, clock);
 
-        Authenticator authenticator = TokenFixture.await(opened);
-        assertThat(TokenFixture.await(authenticator.authenticate(tokens.good())))
-                .isNotNull();
-        String theirs = tokens.signed(tokens.claims("iss", "https://away.example"));
-        assertThat(TokenFixture.refusal(authenticator, theirs)).isEqualTo(Reason.KEYS_AWAY);
+        Authenticator authenticator = await(opened);
+        assertThat(await(authenticator.authenticate(good()))).isNotNull();
+        String theirs = signed(claims("iss", "https://away.example"));
+        assertThat(refusal(authenticator, theirs)).isEqualTo(Reason.KEYS_AWAY);
         assertThat(authenticator.available().isComplete()).isFalse();
 
-        published.set(Buffer.buffer(Files.readAllBytes(tokens.jwks)));
+        published.set(Buffer.buffer(Files.readAllBytes(jwks)));
 
-        assertThat(TokenFixture.await(authenticator.authenticate(theirs))).isNotNull();
+        assertThat(await(authenticator.authenticate(theirs))).isNotNull();
     }
 
     private static JsonObject removed(JsonObject object, String name) {
@@ -171,7 +143,7 @@ class KeySetTest {
 
     private String serve(Handler<HttpServerResponse> answer) {
         var server = vertx.createHttpServer().requestHandler(request -> answer.handle(request.response()));
-        int port = TokenFixture.await(server.listen(0, "127.0.0.1")).actualPort();
+        int port = await(server.listen(0, "127.0.0.1")).actualPort();
         return "http://127.0.0.1:" + port + "/jwks.json";
     }
 

@@ -1,5 +1,6 @@
 package health.countersign.platform.auth;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +11,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +27,9 @@ class OutboundTokensTest {
     private static final OrganizationId BILLING = new OrganizationId("billing-office");
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
 
+    @AutoClose
     private final Vertx vertx = Vertx.vertx();
+
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-03-01T12:00:00Z"));
     private final List<String> asked = new ArrayList<>();
     private HttpServer provider;
@@ -51,15 +53,10 @@ class OutboundTokensTest {
         tokens = new OutboundTokens(vertx, new Outbound(settings, contacts, now::get), "citations:read");
     }
 
-    @AfterEach
-    void stop() {
-        vertx.close().await();
-    }
-
     private void answer(HttpServerRequest request) {
         String credentials = request.getHeader("authorization").substring("Basic ".length());
         request.body().onSuccess(body -> {
-            asked.add(new String(Base64.getDecoder().decode(credentials), StandardCharsets.UTF_8) + " " + body);
+            asked.add(new String(Base64.getDecoder().decode(credentials), UTF_8) + " " + body);
             request.response()
                     .setStatusCode(status)
                     .end("{\"access_token\":\"token-%d\",\"token_type\":\"Bearer\",\"expires_in\":600}"

@@ -1,5 +1,7 @@
 package health.countersign.platform.auth;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Amendment.Contact;
 import health.countersign.domain.ConsortiumDocument;
@@ -13,7 +15,6 @@ import health.countersign.domain.PublicKey;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionTerms;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +56,6 @@ public final class SampleEpochs {
     }
 
     private static PublicKey key(String label) {
-        return PublicKey.of(Digest.of(label.getBytes(StandardCharsets.UTF_8)).bytes());
+        return PublicKey.of(Digest.of(label.getBytes(UTF_8)).bytes());
     }
 }

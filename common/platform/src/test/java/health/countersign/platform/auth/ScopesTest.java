@@ -1,22 +1,19 @@
 package health.countersign.platform.auth;
 
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What tokens are good for, by the claims and the words of real issuers. */
-class ScopesTest {
-    @TempDir
-    Path directory;
+class ScopesTest extends TokenFixture {
 
     /** What the routes of cards take it for, and whose Observations may be read, searched, created and deleted. */
     @ParameterizedTest
@@ -45,8 +42,7 @@ class ScopesTest {
             """)
     void scopesOpenWhatTheySay(
             String scopes, String cards, FhirAccess read, FhirAccess search, FhirAccess create, FhirAccess delete) {
-        Caller caller = new Caller(
-                TokenFixture.LAB, Set.copyOf(Arrays.asList(scopes.split(" "))), "x", Optional.of("patient-1"));
+        Caller caller = new Caller(LAB, Set.copyOf(Arrays.asList(scopes.split(" "))), "x", Optional.of("patient-1"));
 
         assertThat(List.of(caller.may("cards:read"), caller.may("cards:write"), caller.may("citations:read")))
                 .isEqualTo(List.of(
@@ -61,29 +57,26 @@ class ScopesTest {
 
     @Test
     void withoutAPatientThePatientsScopesOpenNothing() {
-        Caller caller = new Caller(TokenFixture.LAB, Set.of("patient/*.read"), "x");
+        Caller caller = new Caller(LAB, Set.of("patient/*.read"), "x");
 
         assertThat(caller.access(Permission.READ, "Observation")).isEqualTo(FhirAccess.NONE);
     }
 
     @Test
     void theFirstClaimThatNamesScopesCounts() throws Exception {
-        TokenFixture tokens = new TokenFixture(directory);
 
-        assertThat(scopes(tokens, Map.of("scope", "a  b"))).containsExactlyInAnyOrder("a", "b");
-        assertThat(scopes(tokens, Map.of("scope", List.of("a", "b")))).containsExactlyInAnyOrder("a", "b");
-        assertThat(scopes(tokens, Map.of("scp", List.of("a", "b")))).containsExactlyInAnyOrder("a", "b");
-        assertThat(scopes(tokens, Map.of("scp", "a b", "roles", List.of("c")))).containsExactlyInAnyOrder("a", "b");
-        assertThat(scopes(tokens, Map.of("roles", List.of("a", "no b")))).containsExactlyInAnyOrder("a", "no b");
-        assertThat(scopes(tokens, Map.of("scope", 7L, "roles", List.of("c")))).isEmpty();
-        TokenFixture.await(tokens.vertx.close());
+        assertThat(scopes(Map.of("scope", "a  b"))).containsExactlyInAnyOrder("a", "b");
+        assertThat(scopes(Map.of("scope", List.of("a", "b")))).containsExactlyInAnyOrder("a", "b");
+        assertThat(scopes(Map.of("scp", List.of("a", "b")))).containsExactlyInAnyOrder("a", "b");
+        assertThat(scopes(Map.of("scp", "a b", "roles", List.of("c")))).containsExactlyInAnyOrder("a", "b");
+        assertThat(scopes(Map.of("roles", List.of("a", "no b")))).containsExactlyInAnyOrder("a", "no b");
+        assertThat(scopes(Map.of("scope", 7L, "roles", List.of("c")))).isEmpty();
     }
 
-    private static Set<String> scopes(TokenFixture tokens, Map<String, Object> claims) {
-        Map<String, Object> all = tokens.claims("client_id", "app");
+    private Set<String> scopes(Map<String, Object> claims) {
+        Map<String, Object> all = claims("client_id", "app");
         all.remove("scope");
         all.putAll(claims);
-        return TokenFixture.await(tokens.authenticator().authenticate(tokens.signed(all)))
-                .scopes();
+        return await(authenticator().authenticate(signed(all))).scopes();
     }
 }

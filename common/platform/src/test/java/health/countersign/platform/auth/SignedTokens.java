@@ -1,5 +1,7 @@
 package health.countersign.platform.auth;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.jwk.AsymmetricJWK;
@@ -10,7 +12,6 @@ import com.nimbusds.jose.jwk.OctetKeyPair;
 import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jose.util.ByteUtils;
 import health.countersign.domain.CanonicalJson;
-import java.nio.charset.StandardCharsets;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -38,7 +39,7 @@ final class SignedTokens {
         String content = header.toBase64URL() + "." + Base64URL.encode(CanonicalJson.bytes(claims));
         Signature signature = Signature.getInstance(NAMES.get(algorithm));
         signature.initSign(secret(key));
-        signature.update(content.getBytes(StandardCharsets.US_ASCII));
+        signature.update(content.getBytes(US_ASCII));
         return content + "." + Base64URL.encode(signature.sign());
     }
 

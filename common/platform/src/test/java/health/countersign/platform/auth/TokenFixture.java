@@ -1,5 +1,6 @@
 package health.countersign.platform.auth;
 
+import static health.countersign.processes.Eventually.await;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import health.countersign.domain.Base64Url;
@@ -7,7 +8,6 @@ import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.TokenException.Reason;
 import health.countersign.platform.settings.Settings;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.security.Signature;
@@ -16,25 +16,35 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
 
-/** An issuer, its key, and tokens as good or as bad as a test wants them. */
-final class TokenFixture {
+/** An issuer, its key, and tokens as good or as bad as a test wants them; new for each test. */
+abstract class TokenFixture {
     static final OrganizationId LAB = new OrganizationId("lab");
     static final OrganizationId INSURER = new OrganizationId("insurer");
     static final String ISSUER = "https://issuer.example";
     static final String AUDIENCE = "countersign-lab";
 
     final Vertx vertx = Vertx.vertx();
-    final Path directory;
-    final LocalIssuer issuer;
-    final IssuerKey key;
-    final Path jwks;
+
+    @TempDir
+    Path directory;
+
+    LocalIssuer issuer;
+    IssuerKey key;
+    Path jwks;
     Instant now = Instant.parse("2031-05-04T03:02:01Z");
     final InstantSource clock = () -> now;
 
-    TokenFixture(Path directory) throws Exception {
-        this.directory = directory;
+    @AfterEach
+    final void close() {
+        await(vertx.close());
+    }
+
+    @BeforeEach
+    final void makeIssuer() throws Exception {
         Path file = directory.resolve("keys/issuer.key");
         issuer = LocalIssuer.at(file, ISSUER, clock);
         key = IssuerKey.at(file);
@@ -113,13 +123,5 @@ final class TokenFixture {
                 .authenticate(token)
                 .map(caller -> (Reason) null)
                 .otherwise(failure -> ((TokenException) failure).reason()));
-    }
-
-    static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage().toCompletableFuture().get(120, TimeUnit.SECONDS);
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
     }
 }

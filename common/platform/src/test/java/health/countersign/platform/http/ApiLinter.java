@@ -1,11 +1,12 @@
 package health.countersign.platform.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.processes.Programs;
 import health.countersign.processes.RealPart;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -36,7 +37,7 @@ public final class ApiLinter {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
-        String findings = new String(linter.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String findings = new String(linter.getInputStream().readAllBytes(), UTF_8);
         return linter.waitFor() == 0 ? Optional.empty() : Optional.of(findings);
     }
 }

@@ -1,9 +1,9 @@
 package health.countersign.platform.http;
 
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -58,9 +58,5 @@ class ApiPageTest {
 
     private HttpResponse<Buffer> get(String path) throws Exception {
         return await(client.get(server.actualPort(), "127.0.0.1", path).send());
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get();
     }
 }

@@ -1,5 +1,7 @@
 package health.countersign.platform.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
@@ -9,7 +11,6 @@ import health.countersign.processes.Programs;
 import health.countersign.processes.RealPart;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -91,7 +92,7 @@ public final class Chromium implements AutoCloseable {
     /** What keeps some people from using a page, as far as a program can tell. */
     public static List<?> barriers(Page page) throws IOException {
         try (InputStream axe = Chromium.class.getResourceAsStream("/axe.min.js")) {
-            page.evaluate(new String(axe.readAllBytes(), StandardCharsets.UTF_8));
+            page.evaluate(new String(axe.readAllBytes(), UTF_8));
             return (List<?>) page.evaluate(BARRIERS);
         }
     }

@@ -1,7 +1,8 @@
 package health.countersign.platform.http;
 
+import static health.countersign.processes.Eventually.until;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
@@ -9,9 +10,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,9 @@ class ConnectionsTest {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final String REQUEST = "GET / HTTP/1.1\r\nhost: a\r\n\r\n";
 
+    @AutoClose
     private final Vertx vertx = Vertx.vertx();
+
     private int port;
 
     @BeforeEach
@@ -38,11 +40,6 @@ class ConnectionsTest {
                 .actualPort();
     }
 
-    @AfterEach
-    void close() {
-        vertx.close().await();
-    }
-
     @Test
     void oneMoreThanThereMayBeIsClosedUntilAnotherHasGone() throws IOException {
         try (Socket first = connect()) {
@@ -51,7 +48,7 @@ class ConnectionsTest {
                 assertThat(answer(second, REQUEST)).isEqualTo("HTTP/1.1 200");
                 assertThat(isServed()).isFalse();
             }
-            await().atMost(SOON).until(this::isServed);
+            until(this::isServed);
         }
     }
 
@@ -68,7 +65,7 @@ class ConnectionsTest {
     }
 
     private static String answer(Socket socket, String request) throws IOException {
-        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-        return new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
+        socket.getOutputStream().write(request.getBytes(US_ASCII));
+        return new String(socket.getInputStream().readNBytes(12), US_ASCII);
     }
 }

@@ -1,13 +1,14 @@
 package health.countersign.platform.http;
 
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.LocalIssuer;
+import health.countersign.platform.auth.Pinned;
 import health.countersign.platform.log.RecordTooLargeException;
-import health.countersign.platform.settings.Settings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,10 +46,7 @@ class HttpApiTest {
     void anApi() throws Exception {
         issuer = LocalIssuer.at(directory.resolve("key"), "local", InstantSource.system());
         issuer.publish(directory.resolve("jwks.json"));
-        Map<String, Object> pinned =
-                Map.of("issuer", "local", "jwks", directory.resolve("jwks.json").toString());
-        AuthSettings auth =
-                Settings.of(AuthSettings.class, Map.of("audience", "api", "issuers", Map.of("local", pinned)));
+        AuthSettings auth = Pinned.auth("api", "local", directory.resolve("jwks.json"));
         Authenticator authenticator = await(Authenticator.open(vertx, auth, InstantSource.system()));
         HttpSettings settings = new HttpSettings(
                 "127.0.0.1",
@@ -226,13 +223,5 @@ class HttpApiTest {
 
     private static String code(HttpResponse<Buffer> response) {
         return response.statusCode() + " " + response.bodyAsJsonObject().getString("code");
-    }
-
-    private static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage().toCompletableFuture().get(120, TimeUnit.SECONDS);
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
     }
 }

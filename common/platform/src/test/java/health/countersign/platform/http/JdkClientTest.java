@@ -13,7 +13,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 class JdkClientTest {
     private static final int LIMIT = 10_000_000;
 
+    @AutoClose
     private final Vertx vertx = Vertx.vertx();
+
     private int port;
 
     @BeforeEach
@@ -32,11 +34,6 @@ class JdkClientTest {
                 .handler(context ->
                         context.response().end("read " + context.body().buffer().length()));
         port = HttpApi.serve(vertx, router, settings).await().actualPort();
-    }
-
-    @AfterEach
-    void close() {
-        vertx.close().await();
     }
 
     @Test

@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -37,7 +37,9 @@ class RawRequestTest {
 
         """.replace("\n", "\r\n");
 
+    @AutoClose
     private final Vertx vertx = Vertx.vertx();
+
     private int port;
 
     @BeforeEach
@@ -60,11 +62,6 @@ class RawRequestTest {
             context.request().toWebSocket().onFailure(context::fail);
         });
         port = HttpApi.serve(vertx, router, settings).await().actualPort();
-    }
-
-    @AfterEach
-    void close() {
-        vertx.close().await();
     }
 
     @Test

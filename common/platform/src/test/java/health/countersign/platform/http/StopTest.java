@@ -1,8 +1,9 @@
 package health.countersign.platform.http;
 
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.platform.settings.Settings;
 import io.vertx.core.Future;
@@ -21,16 +22,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class StopTest {
-    private final Vertx vertx = Vertx.vertx();
 
-    @AfterEach
-    void close() {
-        vertx.close().await();
-    }
+    @AutoClose
+    private final Vertx vertx = Vertx.vertx();
 
     @Test
     void aRequestThatIsUnderWayHasItsAnswerBeforeTheServerStops() throws Exception {
@@ -45,10 +43,10 @@ class StopTest {
                         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/slow"))
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
-        await().until(() -> underWay.get() != null);
+        until(() -> underWay.get() != null);
 
         Future<Void> stopped = HttpApi.stop(server);
-        await().untilAsserted(() -> assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
+        eventually(() -> assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
                 .isInstanceOf(IOException.class));
         assertThat(stopped.isComplete()).isFalse();
         underWay.get().response().end("done");

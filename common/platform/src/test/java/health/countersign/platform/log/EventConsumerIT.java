@@ -1,9 +1,9 @@
 package health.countersign.platform.log;
 
 import static health.countersign.platform.log.LogFixture.LANES;
-import static health.countersign.platform.log.LogFixture.await;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,10 +31,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EventConsumerIT {
-    private static final Duration SOON = Duration.ofMinutes(2);
 
     private final Iterator<Topic> topics = List.of(Topic.values()).iterator();
+
+    @AutoClose
     private LogFixture fixture;
+
     private String group;
     /** Each test has a topic of its own. */
     private Topic topic;
@@ -42,11 +44,6 @@ class EventConsumerIT {
     @BeforeAll
     void start(@TempDir Path directory) {
         fixture = new LogFixture(directory, together());
-    }
-
-    @AfterAll
-    void stop() {
-        fixture.close();
     }
 
     /** Whether the services of this process share what reads and what sends. */
@@ -74,7 +71,7 @@ class EventConsumerIT {
             return Future.succeededFuture();
         });
 
-        await().atMost(SOON).until(() -> lanes.equals(Set.of(1, 2, 3)));
+        until(() -> lanes.equals(Set.of(1, 2, 3)));
         slow.complete();
     }
 
@@ -87,19 +84,16 @@ class EventConsumerIT {
             poll.records().forEach(recorded -> first.add(SampleEvents.number(recorded)));
             return first.contains(10L) ? never.future() : Future.succeededFuture();
         });
-        await().atMost(SOON).until(() -> committed() == 10);
+        until(() -> committed() == 10);
 
         fixture.append(topic, 0, 1, 10, 19);
-        await().atMost(SOON).until(() -> first.contains(10L));
+        until(() -> first.contains(10L));
         await(consumer.close().recover(v -> Future.succeededFuture()));
 
         assertThat(committed()).isEqualTo(10);
         Queue<Long> second = new ConcurrentLinkedQueue<>();
-        fixture.consume(group, topic, poll -> {
-            poll.records().forEach(recorded -> second.add(SampleEvents.number(recorded)));
-            return Future.succeededFuture();
-        });
-        await().atMost(SOON).until(() -> second.size() == 10);
+        fixture.consume(group, topic, poll -> SampleEvents.keep(second, poll));
+        until(() -> second.size() == 10);
         assertThat(second)
                 .containsExactlyElementsOf(LongStream.range(10, 20).boxed().toList());
     }
@@ -114,11 +108,10 @@ class EventConsumerIT {
             if (calls.incrementAndGet() <= 2) {
                 throw new IllegalStateException("not now");
             }
-            poll.records().forEach(recorded -> handled.add(SampleEvents.number(recorded)));
-            return Future.succeededFuture();
+            return SampleEvents.keep(handled, poll);
         });
 
-        await().atMost(SOON).until(() -> handled.size() == 5);
+        until(() -> handled.size() == 5);
         assertThat(handled).containsExactly(0L, 1L, 2L, 3L, 4L);
         assertThat(fixture.metrics
                         .get("countersign.log.failures")
@@ -127,7 +120,7 @@ class EventConsumerIT {
                         .count())
                 .isEqualTo(2);
         var records = fixture.metrics.counter("countersign.log.records", "reader", group, "topic", topic.wire());
-        await().atMost(SOON).until(() -> records.count() == 5);
+        until(() -> records.count() == 5);
     }
 
     @Test
@@ -153,14 +146,11 @@ class EventConsumerIT {
                 new EventConsumer(fixture.vertx, kafka, fixture.settings, remembered, new Admission(fixture.settings));
         await(consumer.start(Set.of(topic)));
 
-        await().atMost(SOON)
-                .until(() -> !lanes.isEmpty() && lanes.get(0).queue().isFull(1));
-        await().pollDelay(Duration.ofMillis(600))
-                .atMost(SOON)
-                .until(() -> lanes.get(0).queue().size() < 15_000);
+        until(() -> !lanes.isEmpty() && lanes.get(0).queue().isFull(1));
+        until(() -> lanes.get(0).queue().size() < 15_000);
         jam.complete();
 
-        await().atMost(SOON).until(() -> handled.size() == many);
+        until(() -> handled.size() == many);
         assertThat(handled)
                 .containsExactlyElementsOf(LongStream.range(0, many).boxed().toList());
         assertThat(longest.get()).isLessThan(15_000);
@@ -192,8 +182,7 @@ class EventConsumerIT {
         fixture.close(first);
         append(1_500, 2_000);
 
-        await().atMost(SOON)
-                .until(() -> handled.values().stream().mapToInt(Queue::size).sum() >= LANES * 2_000);
+        until(() -> handled.values().stream().mapToInt(Queue::size).sum() >= LANES * 2_000);
         List<Long> inOrder = LongStream.range(0, 2_000).boxed().toList();
         assertThat(handled).allSatisfy((lane, numbers) -> assertThat(numbers).containsExactlyElementsOf(inOrder));
         assertThat(overlaps).isEmpty();

@@ -1,17 +1,19 @@
 package health.countersign.platform.log;
 
 import static health.countersign.platform.log.LogFixture.LANES;
-import static health.countersign.platform.log.LogFixture.await;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.Event;
+import health.countersign.platform.settings.Settings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,8 +30,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,16 +39,12 @@ class EventLogIT {
     @TempDir
     Path directory;
 
+    @AutoClose
     private LogFixture fixture;
 
     @BeforeEach
     void start() {
         fixture = new LogFixture(directory);
-    }
-
-    @AfterEach
-    void stop() {
-        fixture.close();
     }
 
     @Test
@@ -84,14 +81,7 @@ class EventLogIT {
 
         await(fixture.log.appendAll(Topic.ANSWERS, 1, "clinic", refusals));
 
-        List<Event> read = new ArrayList<>();
-        EventReader reader = await(fixture.log.readAll("all", Set.of(new TopicLane(Topic.ANSWERS, 1)), poll -> {
-            poll.events().forEach(read::add);
-            return Future.succeededFuture();
-        }));
-        await(reader.caughtUp());
-        await(reader.close());
-        assertThat(read).isEqualTo(refusals);
+        assertThat(LogContents.events(fixture.log, Topic.ANSWERS, LANES)).isEqualTo(refusals);
     }
 
     @Test
@@ -117,16 +107,8 @@ class EventLogIT {
 
     @Test
     void aLogThatIsAwayIsAFailureAndNeverASuccess() {
-        KafkaSettings nowhere = new KafkaSettings(
-                List.of("127.0.0.1:1"),
-                -1,
-                Duration.ofDays(1),
-                Duration.ofMillis(1),
-                Duration.ofMillis(100),
-                Duration.ofMillis(5),
-                Duration.ofMillis(100),
-                Duration.ofSeconds(1),
-                Map.of());
+        KafkaSettings nowhere =
+                Settings.of(KafkaSettings.class, Map.of("bootstrap-servers", "127.0.0.1:1", "delivery-timeout", "1s"));
         EventLog log = EventLog.open(fixture.vertx, nowhere, new SimpleMeterRegistry());
 
         assertThatThrownBy(() -> await(log.append(Topic.ANSWERS, 0, "k", SampleEvents.event(1, 1))))
@@ -149,8 +131,8 @@ class EventLogIT {
         assertThat(await(second.behind(ends))).containsExactly(new TopicLane(Topic.PROPOSALS, 1));
         work.complete();
 
-        Awaitility.await().until(() -> await(first.behind(ends)).isEmpty());
-        Awaitility.await().until(() -> await(second.behind(ends)).isEmpty());
+        until(() -> await(first.behind(ends)).isEmpty());
+        until(() -> await(second.behind(ends)).isEmpty());
     }
 
     @Test
@@ -171,30 +153,25 @@ class EventLogIT {
                     .get();
         }
 
-        Awaitility.await()
-                .untilAsserted(() -> assertThatThrownBy(
-                                () -> await(Topics.create(fixture.vertx, fixture.settings, LANES)))
-                        .rootCause()
-                        .hasMessageContaining(
-                                "countersign.answers.v1 has message.timestamp.type=CreateTime, not LogAppendTime")
-                        .hasMessageContaining("countersign.answers.v1 has max.message.bytes=1000, not 1400000"));
+        eventually(() -> assertThatThrownBy(() -> await(Topics.create(fixture.vertx, fixture.settings, LANES)))
+                .rootCause()
+                .hasMessageContaining("countersign.answers.v1 has message.timestamp.type=CreateTime, not LogAppendTime")
+                .hasMessageContaining("countersign.answers.v1 has max.message.bytes=1000, not 1400000"));
     }
 
     @Test
     void aTopicOfAnEarlierVersionIsToldWhatItLeftOpen() {
         await(fixture.set(Topic.PROPOSALS, "compression.type", "producer"));
         await(fixture.set(Topic.PROPOSALS, "retention.bytes", "1000000000"));
-        Awaitility.await()
-                .untilAsserted(() -> assertThat(await(fixture.settings(Topic.PROPOSALS)))
-                        .containsEntry("compression.type", "producer")
-                        .containsEntry("retention.bytes", "1000000000"));
+        eventually(() -> assertThat(await(fixture.settings(Topic.PROPOSALS)))
+                .containsEntry("compression.type", "producer")
+                .containsEntry("retention.bytes", "1000000000"));
 
         await(Topics.create(fixture.vertx, fixture.settings, LANES));
 
-        Awaitility.await()
-                .untilAsserted(() -> assertThat(await(fixture.settings(Topic.PROPOSALS)))
-                        .containsEntry("compression.type", "uncompressed")
-                        .containsEntry("retention.bytes", "-1"));
+        eventually(() -> assertThat(await(fixture.settings(Topic.PROPOSALS)))
+                .containsEntry("compression.type", "uncompressed")
+                .containsEntry("retention.bytes", "-1"));
     }
 
     @Test

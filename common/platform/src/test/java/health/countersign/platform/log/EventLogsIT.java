@@ -1,15 +1,14 @@
 package health.countersign.platform.log;
 
-import static health.countersign.platform.log.LogFixture.await;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.Event;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EventLogsIT {
-    private static final Duration SOON = Duration.ofMinutes(2);
     private static final Topic TOPIC = Topic.PROPOSALS;
 
     @TempDir
@@ -77,9 +75,9 @@ class EventLogsIT {
         Service first = new Service("first");
         Service second = new Service("second");
 
-        await().atMost(SOON).until(() -> {
+        until(() -> {
             fixture.append(TOPIC, 0, 1, 0, 0);
-            await().atMost(SOON).until(() -> first.heard.size() == second.heard.size() && !first.heard.isEmpty());
+            until(() -> first.heard.size() == second.heard.size() && !first.heard.isEmpty());
             return newest(first) == newest(second);
         });
     }
@@ -89,15 +87,15 @@ class EventLogsIT {
         Service first = new Service("first");
         Service second = new Service("second");
         fixture.append(TOPIC, 0, 1, 0, 9);
-        await().atMost(SOON).until(() -> first.heard.size() == 10 && second.heard.size() == 10);
+        until(() -> first.heard.size() == 10 && second.heard.size() == 10);
 
         second.close();
         await(first.log.append(TOPIC, 0, "key", SampleEvents.event(1, 10)));
-        await().atMost(SOON).until(() -> first.heard.size() == 11);
+        until(() -> first.heard.size() == 11);
         Service third = new Service("second");
         fixture.append(TOPIC, 0, 1, 11, 19);
 
-        await().atMost(SOON).until(() -> first.heard.size() == 20 && third.heard.size() == 10);
+        until(() -> first.heard.size() == 20 && third.heard.size() == 10);
         assertThat(first.numbers())
                 .containsExactlyElementsOf(LongStream.range(0, 20).boxed().toList());
         assertThat(third.numbers())
@@ -112,10 +110,10 @@ class EventLogsIT {
         Service slow = new Service("slow", ready.future());
 
         fixture.append(TOPIC, 0, 1, 0, many - 1);
-        await().atMost(SOON).until(() -> quick.heard.size() == many);
+        until(() -> quick.heard.size() == many);
         ready.complete();
 
-        await().atMost(SOON).until(() -> slow.heard.size() == many);
+        until(() -> slow.heard.size() == many);
         assertThat(slow.numbers()).isEqualTo(quick.numbers()).isSorted();
     }
 

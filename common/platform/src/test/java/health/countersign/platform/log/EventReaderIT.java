@@ -1,10 +1,10 @@
 package health.countersign.platform.log;
 
 import static health.countersign.platform.log.LogFixture.LANES;
-import static health.countersign.platform.log.LogFixture.await;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.Event;
 import io.vertx.core.Future;
@@ -28,19 +28,20 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EventReaderIT {
-    private static final Duration SOON = Duration.ofMinutes(2);
     private static final Topic TOPIC = Topic.OUTCOMES;
 
     @TempDir
     Path directory;
 
+    @AutoClose
     private LogFixture fixture;
+
     private final Map<Integer, Queue<Long>> handled = new ConcurrentHashMap<>();
 
     @BeforeEach
@@ -51,11 +52,6 @@ class EventReaderIT {
     /** Whether the services of this process share what reads and what sends. */
     boolean together() {
         return false;
-    }
-
-    @AfterEach
-    void stop() {
-        fixture.close();
     }
 
     @Test
@@ -73,7 +69,7 @@ class EventReaderIT {
         assertThat(handled.get(0)).startsWith(0L).hasSizeGreaterThanOrEqualTo(500);
         assertThat(handled.get(1)).hasSize(100);
         await(more);
-        await().atMost(SOON).until(() -> handled.get(0).size() == 1_000);
+        until(() -> handled.get(0).size() == 1_000);
         assertThat(handled.get(0))
                 .containsExactlyElementsOf(LongStream.range(0, 1_000).boxed().toList());
         await(reader.close());
@@ -179,14 +175,14 @@ class EventReaderIT {
         Promise<Void> work = Promise.promise();
         EventReader reader = await(fixture.log.readAll(
                 "reader", Set.of(busy, empty), poll -> keep(poll).compose(v -> work.future())));
-        await().atMost(SOON).until(() -> handled.containsKey(0));
+        until(() -> handled.containsKey(0));
 
         Map<TopicLane, Long> ends = await(reader.ends(Set.of(busy, empty)));
         Set<TopicLane> meanwhile = await(reader.reached(ends));
         work.complete();
 
         assertThat(meanwhile).containsExactly(empty);
-        await().atMost(SOON).until(() -> await(reader.reached(ends)).contains(busy));
+        until(() -> await(reader.reached(ends)).contains(busy));
         await(reader.close());
     }
 

@@ -1,5 +1,7 @@
 package health.countersign.platform.log;
 
+import static health.countersign.processes.Eventually.await;
+
 import health.countersign.domain.Event;
 import health.countersign.embedded.broker.BrokerSettings;
 import health.countersign.embedded.broker.EmbeddedBroker;
@@ -7,12 +9,10 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -21,16 +21,10 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.awaitility.Awaitility;
 
 /** A real broker with our topics, and the log on it. */
 final class LogFixture implements AutoCloseable {
     static final int LANES = 4;
-
-    static {
-        // A busy machine may need long for what takes a moment.
-        Awaitility.setDefaultTimeout(Duration.ofMinutes(2));
-    }
 
     final Vertx vertx = Vertx.vertx();
     final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
@@ -55,14 +49,6 @@ final class LogFixture implements AutoCloseable {
         if (together) {
             consumers.add(
                     await(neighbour.consume("neighbour", Set.of(Topic.values()), poll -> Future.succeededFuture())));
-        }
-    }
-
-    static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage().toCompletableFuture().get(120, TimeUnit.SECONDS);
-        } catch (Exception e) {
-            throw new AssertionError(e);
         }
     }
 

@@ -1,8 +1,9 @@
 package health.countersign.platform.log;
 
-import static health.countersign.platform.log.LogFixture.await;
+import static health.countersign.platform.log.SampleEvents.keep;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.embedded.broker.BrokerSettings;
 import health.countersign.embedded.broker.EmbeddedBroker;
@@ -12,7 +13,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class OutageIT {
-    private static final Duration SOON = Duration.ofMinutes(2);
 
     @TempDir
     Path directory;
@@ -43,7 +42,7 @@ class OutageIT {
         EventReader reader =
                 await(log.readAll("reader", TopicLane.all(Set.of(Topic.ANSWERS), 1), poll -> keep(read, poll)));
         await(log.append(Topic.ANSWERS, 0, "k", SampleEvents.event(1, 0)));
-        await().atMost(SOON).until(() -> consumed.contains(0L) && read.contains(0L));
+        until(() -> consumed.contains(0L) && read.contains(0L));
 
         broker.close();
         List<Future<Position>> meanwhile = new ArrayList<>();
@@ -54,7 +53,7 @@ class OutageIT {
             assertThat(again.bootstrapServers()).isEqualTo(broker.bootstrapServers());
             await(Future.all(meanwhile));
 
-            await().atMost(SOON).until(() -> consumed.contains(100L) && read.contains(100L));
+            until(() -> consumed.contains(100L) && read.contains(100L));
             assertThat(new TreeSet<>(consumed)).hasSize(101);
             assertThat(read).as("a lone reader knows where it was").hasSize(101);
             await(Future.join(consumer.close(), reader.close()).compose(v -> log.close()));
@@ -74,7 +73,7 @@ class OutageIT {
             return work.future();
         }));
         await(log.append(Topic.ANSWERS, 0, "k", SampleEvents.event(1, 0)));
-        await().atMost(SOON).until(() -> consumed.contains(0L));
+        until(() -> consumed.contains(0L));
         EventLog unused = EventLog.open(vertx, settings, new SimpleMeterRegistry());
 
         broker.close();
@@ -86,12 +85,7 @@ class OutageIT {
         Future<Void> stopped = consumer.close().compose(v -> unused.close()).compose(v -> log.close());
 
         stopped.toCompletionStage().toCompletableFuture().get(Launcher.STOP_SECONDS, TimeUnit.SECONDS);
-        await().atMost(SOON).until(() -> appends.stream().allMatch(Future::failed));
+        until(() -> appends.stream().allMatch(Future::failed));
         await(vertx.close());
-    }
-
-    private static Future<Void> keep(Queue<Long> numbers, LanePoll poll) {
-        poll.records().forEach(recorded -> numbers.add(SampleEvents.number(recorded)));
-        return Future.succeededFuture();
     }
 }

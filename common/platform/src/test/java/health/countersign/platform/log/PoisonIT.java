@@ -1,10 +1,10 @@
 package health.countersign.platform.log;
 
-import static health.countersign.platform.log.LogFixture.await;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.Event;
 import io.vertx.core.Future;
@@ -28,7 +28,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterEach;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,17 +40,14 @@ class PoisonIT {
     @TempDir
     Path directory;
 
+    @AutoClose
     private LogFixture fixture;
+
     private final Queue<Long> handled = new ConcurrentLinkedQueue<>();
 
     @BeforeEach
     void start() {
         fixture = new LogFixture(directory);
-    }
-
-    @AfterEach
-    void stop() {
-        fixture.close();
     }
 
     @Test
@@ -64,7 +62,7 @@ class PoisonIT {
 
         fixture.consume("readers", Topic.PROPOSALS, this::keepNumbers);
 
-        await().atMost(SOON).until(() -> handled.size() == 2);
+        until(() -> handled.size() == 2);
         List<ConsumerRecord<String, byte[]>> letters = deadLetters(4);
         assertThat(letters).extracting(ConsumerRecord::key).containsExactly("no json", "deep", "empty", "huge");
         assertThat(letters).extracting(ConsumerRecord::partition).containsOnly(3);
@@ -83,7 +81,8 @@ class PoisonIT {
     void whatIsLargerInMemoryThanOnTheWireIsParkedAsFarAsItFitsAndTheLaneGoesOn() throws Exception {
         await(fixture.set(Topic.PROPOSALS, "compression.type", "producer"));
         // The broker refuses this until it has heard of the topic's new setting.
-        await().atMost(SOON)
+        Awaitility.await()
+                .atMost(SOON)
                 .ignoreExceptionsMatching(
                         failure -> failure.getCause() instanceof org.apache.kafka.common.errors.RecordTooLargeException)
                 .until(() -> {
@@ -95,7 +94,7 @@ class PoisonIT {
 
         fixture.consume("readers", Topic.PROPOSALS, this::keepNumbers);
 
-        await().atMost(SOON).until(() -> handled.contains(7L));
+        until(() -> handled.contains(7L));
         List<ConsumerRecord<String, byte[]>> letters = deadLetters(2);
         assertThat(letters.get(0).key()).isNull();
         assertThat(letters.get(0).value()).asString(UTF_8).isEqualTo("nonsense");
@@ -112,7 +111,7 @@ class PoisonIT {
 
         fixture.consume("readers", Topic.PROPOSALS, this::keepNumbers);
 
-        await().atMost(SOON).until(() -> handled.contains(7L));
+        until(() -> handled.contains(7L));
         assertThat(await(fixture.log.bounds(Set.of(new TopicLane(Topic.PROPOSALS, 3)))))
                 .containsValue(new Bounds(0, 1));
     }
@@ -151,7 +150,7 @@ class PoisonIT {
 
         fixture.consume("readers", Topic.PROPOSALS, this::keepNumbers);
 
-        await().atMost(SOON).until(() -> handled.contains(7L));
+        until(() -> handled.contains(7L));
         assertThat(headers(deadLetters(1).get(0))).containsEntry("reason", "record-of-another-lane");
     }
 
@@ -168,7 +167,7 @@ class PoisonIT {
             return keepNumbers(poll);
         });
 
-        await().atMost(SOON).until(() -> handled.size() == 8);
+        until(() -> handled.size() == 8);
         assertThat(handled).containsExactly(0L, 1L, 2L, 3L, 5L, 6L, 7L, 8L);
         List<ConsumerRecord<String, byte[]>> letters = deadLetters(2);
         assertThat(letters)
@@ -189,7 +188,7 @@ class PoisonIT {
         fixture.append(Topic.PROPOSALS, 3, 1, 7, 7);
         fixture.consume("readers", Topic.PROPOSALS, this::keepNumbers);
 
-        await().atMost(SOON).until(() -> handled.contains(7L));
+        until(() -> handled.contains(7L));
         assertThat(fixture.metrics.get("countersign.log.parked").counter().count())
                 .isEqualTo(1);
     }
@@ -210,8 +209,7 @@ class PoisonIT {
     }
 
     private Future<Void> keepNumbers(LanePoll poll) {
-        poll.records().forEach(recorded -> handled.add(SampleEvents.number(recorded)));
-        return Future.succeededFuture();
+        return SampleEvents.keep(handled, poll);
     }
 
     private void raw(String key, byte[] value) throws Exception {
@@ -239,7 +237,7 @@ class PoisonIT {
         try (var kafka = new KafkaConsumer<>(
                 fixture.settings.consumer("undertaker"), new StringDeserializer(), new ByteArrayDeserializer())) {
             kafka.subscribe(List.of(Topic.DEAD_LETTERS.wire()));
-            await().atMost(SOON).until(() -> {
+            until(() -> {
                 kafka.poll(Duration.ofMillis(100)).forEach(letters::add);
                 return letters.size() >= count;
             });

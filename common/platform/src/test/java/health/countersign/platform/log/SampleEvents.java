@@ -42,8 +42,10 @@ import health.countersign.domain.Subject;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
+import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +85,12 @@ final class SampleEvents {
 
     static long number(Recorded recorded) {
         return expired(recorded).deadline().toEpochMilli();
+    }
+
+    /** A handler that notes the numbers. */
+    static Future<Void> keep(Collection<Long> numbers, LanePoll poll) {
+        poll.records().forEach(recorded -> numbers.add(number(recorded)));
+        return Future.succeededFuture();
     }
 
     static BatchPosition batch() {

@@ -3,7 +3,7 @@ package health.countersign.platform.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import java.time.Duration;
+import health.countersign.platform.settings.Settings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,16 +84,7 @@ class TopicPlanTest {
     }
 
     private static KafkaSettings settings(int replication) {
-        KafkaSettings base = KafkaSettings.at("127.0.0.1:9092");
-        return new KafkaSettings(
-                base.bootstrapServers(),
-                replication,
-                Duration.ofDays(30),
-                base.linger(),
-                base.fetchWait(),
-                base.gather(),
-                base.commitInterval(),
-                base.deliveryTimeout(),
-                base.client());
+        return Settings.of(
+                KafkaSettings.class, Map.of("bootstrap-servers", "127.0.0.1:9092", "replication", replication));
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.embedded.broker;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.embedded.ChildProgram;
@@ -23,7 +24,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +33,6 @@ class EmbeddedBrokerKillIT {
     private static final int PARTITIONS = 4;
     private static final int MANY = 40_000;
     private static final int OPEN_TRANSACTIONS = 8;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
 
@@ -50,7 +49,7 @@ class EmbeddedBrokerKillIT {
         TestClients.createTopic(bootstrap, PARTITIONS);
         try (KafkaProducer<String, String> producer = TestClients.producer(bootstrap, Map.of("linger.ms", 0))) {
             sendInTheBackground(producer);
-            Awaitility.await().atMost(PATIENCE).until(() -> acknowledged.size() > 2_000);
+            until(() -> acknowledged.size() > 2_000);
 
             broker.kill();
             List<String> before = List.copyOf(acknowledged);
@@ -59,7 +58,7 @@ class EmbeddedBrokerKillIT {
             assertThat(broker.ready(1)).as("address").isEqualTo(bootstrap);
             assertThat(broker.ready(2)).as("cluster").isEqualTo(clusterId);
             assertThat(lost(bootstrap, "first", before)).isEmpty();
-            Awaitility.await().atMost(PATIENCE).until(() -> sent.size() == MANY);
+            until(() -> sent.size() == MANY);
             producer.flush();
             assertThat(acknowledged).as("work went on after the kill").hasSizeGreaterThan(before.size());
             assertThat(lost(bootstrap, "second", acknowledged)).isEmpty();

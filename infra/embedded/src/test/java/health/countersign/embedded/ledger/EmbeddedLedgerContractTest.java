@@ -5,7 +5,7 @@ import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.LedgerContract;
 import io.vertx.core.Vertx;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -14,6 +14,7 @@ class EmbeddedLedgerContractTest extends LedgerContract {
     @RegisterExtension
     final NodeExtension running = new NodeExtension();
 
+    @AutoClose
     private BigchainDbLedger ledger;
 
     @BeforeEach
@@ -21,11 +22,6 @@ class EmbeddedLedgerContractTest extends LedgerContract {
         EmbeddedLedgerNode node = running.node();
         ledger = new BigchainDbLedger(
                 running.vertx(), BigchainDbSettings.of(new BigchainDbSettings.Node(node.uri(), node.eventsUri())));
-    }
-
-    @AfterEach
-    void disconnect() {
-        ledger.close();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package health.countersign.embedded.ledger;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.embedded.ChildProgram;
@@ -9,14 +10,12 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +47,7 @@ class EmbeddedLedgerKillIT {
                     extend(client, new Wallet(), null, 0);
                 }
                 int enough = committed.size() + 150;
-                Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> committed.size() > enough);
+                until(() -> committed.size() > enough);
 
                 node.kill();
                 Map<String, Transaction> before = Map.copyOf(committed);

@@ -1,8 +1,8 @@
 package health.countersign.embedded.ledger;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.embedded.Ports;
 import health.countersign.ledger.Transaction;
@@ -46,7 +46,7 @@ class EventStreamTest {
                 .toList();
 
         Future.all(answers).await(120, TimeUnit.SECONDS);
-        await().atMost(120, TimeUnit.SECONDS).until(() -> events.size() >= many);
+        until(() -> events.size() >= many);
         assertThat(events).isEqualTo(chain(1)).hasSize(many);
     }
 
@@ -59,7 +59,7 @@ class EventStreamTest {
         running.client().post(genesis.bytes(), "commit");
         running.client().post(next.bytes(), "commit");
 
-        await().atMost(120, TimeUnit.SECONDS).until(() -> events.size() == 2);
+        until(() -> events.size() == 2);
         assertThat(events)
                 .containsExactly(
                         new JsonObject()
@@ -76,7 +76,7 @@ class EventStreamTest {
     void whoWasAwayReadsTheMissedBlocksByHeight() throws Exception {
         WebSocket first = subscribe();
         running.client().post(alice.create("seen").bytes(), "commit");
-        await().atMost(120, TimeUnit.SECONDS).until(() -> events.size() == 1);
+        until(() -> events.size() == 1);
         CompletableFuture<Void> gone = new CompletableFuture<>();
         first.closeHandler(gone::complete);
         first.close();
@@ -86,7 +86,7 @@ class EventStreamTest {
         subscribe();
         running.client().post(alice.create("seen again").bytes(), "commit");
 
-        await().atMost(120, TimeUnit.SECONDS).until(() -> events.size() == 2);
+        until(() -> events.size() == 2);
         long last = events.get(0).getLong("height");
         assertThat(events.get(1).getLong("height")).isEqualTo(last + 2);
         assertThat(chain(last + 1)).hasSize(2).endsWith(events.get(1));
@@ -98,7 +98,7 @@ class EventStreamTest {
         running.client().post(alice.transfer(alice.create("never posted"), "x").bytes(), "sync");
         running.client().post(alice.create("good").bytes(), "commit");
 
-        await().atMost(120, TimeUnit.SECONDS).until(() -> !events.isEmpty());
+        until(() -> !events.isEmpty());
         assertThat(events).hasSize(1).allMatch(event -> event.getLong("height") == 1);
     }
 

@@ -1,9 +1,9 @@
 package health.countersign.faults.judge;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -214,7 +214,7 @@ class JudgeTest {
     }
 
     private static String id(String header) throws Exception {
-        byte[] statement = ("countersign/change/v1\0" + header).getBytes(StandardCharsets.UTF_8);
+        byte[] statement = ("countersign/change/v1\0" + header).getBytes(UTF_8);
         return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(statement));
     }
 
@@ -250,8 +250,7 @@ class JudgeTest {
 
     private static String record(String event) {
         String value = "{\"v\":1,\"events\":[" + event + "]}";
-        return "{\"offset\":0,\"value\":\"%s\"}"
-                .formatted(Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
+        return "{\"offset\":0,\"value\":\"%s\"}".formatted(Base64.getEncoder().encodeToString(value.getBytes(UTF_8)));
     }
 
     private static String history(String... changes) {

@@ -1,11 +1,12 @@
 package health.countersign.app.cluster;
 
+import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.CountersignMain;
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
+import health.countersign.app.command.Said;
 import health.countersign.app.consortium.Addresses;
 import health.countersign.app.consortium.Backbone;
 import health.countersign.app.consortium.Backbone.LedgerAddress;
@@ -16,12 +17,12 @@ import health.countersign.app.demo.Visit;
 import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.app.leak.LeakCheck;
 import health.countersign.client.Change;
-import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyText;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionTerms;
+import health.countersign.lab.Usual;
 import health.countersign.lab.run.AnyProgram;
 import health.countersign.member.keys.Agreement;
 import health.countersign.processes.FreePorts;
@@ -79,10 +80,11 @@ class SeparateProgramsIT {
         try (ConsortiumProcesses programs = begin(broker, ledger);
                 Visit visit = new Visit(files)) {
             String patient = UUID.randomUUID().toString();
-            Accepted opened = open(visit.clients(), patient);
-            assertThat(isCommitted(visit.clients(), opened)).isTrue();
-            Accepted billed = bill(visit.clients(), opened.card(), patient);
-            assertThat(isCommitted(visit.clients(), billed)).isTrue();
+            Accepted opened = await(Usual.open(visit.clients(), AUTHOR, patient));
+            String encounter = UUID.randomUUID().toString();
+            await(Usual.add(visit.clients(), AUTHOR, opened.card(), FhirSamples.encounter(encounter, patient)));
+            byte[] uncited = FhirSamples.claim(UUID.randomUUID().toString(), patient, encounter);
+            await(Usual.add(visit.clients(), new OrganizationId("billing-office"), opened.card(), uncited));
             leaks.send(visit.clients());
             leaks.look(visit.clients(), programs);
 
@@ -146,47 +148,14 @@ class SeparateProgramsIT {
         broker.awaitReady();
         ledger.awaitReady();
         Addresses addresses = Addresses.read(files.addresses());
-        int exit = CountersignMain.commandLine()
-                .execute(
-                        "consortium",
-                        "open",
-                        files.directory().toString(),
-                        "--ledger",
-                        addresses.ledger().toString(),
-                        "--ledger-stream",
-                        addresses.ledgerStream().toString());
-        assertThat(exit).isZero();
+        Said.at(
+                        files.directory(),
+                        "consortium open @ --ledger %s --ledger-stream %s"
+                                .formatted(addresses.ledger(), addresses.ledgerStream()))
+                .ok();
         ConsortiumProcesses programs = new ConsortiumProcesses(files.log().getParent());
         programs.start(folder, ports, name -> {});
         return programs;
-    }
-
-    private static Accepted open(ConsortiumClients clients, String patient) throws Exception {
-        Change opening = Change.of("new").entry(FhirSamples.patient(patient));
-        return clients.members()
-                .open(AUTHOR, opening, UUID.randomUUID().toString())
-                .map(Accepted::of)
-                .await(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    }
-
-    /** Care, and a claim for it that comes without a citation. */
-    private static Accepted bill(ConsortiumClients clients, String card, String patient) throws Exception {
-        String encounter = UUID.randomUUID().toString();
-        Accepted cared = submit(clients, AUTHOR, card, FhirSamples.encounter(encounter, patient));
-        assertThat(isCommitted(clients, cared)).isTrue();
-        byte[] claim = FhirSamples.claim(UUID.randomUUID().toString(), patient, encounter);
-        return submit(clients, new OrganizationId("billing-office"), card, claim);
-    }
-
-    private static Accepted submit(ConsortiumClients clients, OrganizationId author, String card, byte[] resource)
-            throws Exception {
-        Change change = Change.of("visit").entry(resource);
-        String key = UUID.randomUUID().toString();
-        Response reply = clients.retrying()
-                .sendUntilThere(() -> clients.members().submit(author, card, change, key))
-                .await(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        assertThat(reply.isSuccess()).as(reply.problem().toString()).isTrue();
-        return Accepted.of(reply);
     }
 
     private static Accepted change(ConsortiumClients clients, String card, String patient) throws Exception {

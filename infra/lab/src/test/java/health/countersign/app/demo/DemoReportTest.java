@@ -1,5 +1,6 @@
 package health.countersign.app.demo;
 
+import static health.countersign.platform.http.JsonText.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.attack.Attacks;
@@ -109,9 +110,7 @@ class DemoReportTest {
     private static SourceEntry entry(int position) throws Exception {
         JsonArray entries = new JsonArray();
         for (int i = 0; i <= position; i++) {
-            JsonObject resource =
-                    new JsonObject().put("resourceType", "Observation").put("id", "o" + i);
-            entries.add(new JsonObject().put("resource", resource));
+            entries.add(json("{resource: {resourceType: 'Observation', id: ?}}", "o" + i));
         }
         JsonObject bundle = new JsonObject().put("resourceType", "Bundle").put("entry", entries);
         return FhirFileReader.readFile(

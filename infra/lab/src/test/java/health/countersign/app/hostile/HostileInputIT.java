@@ -1,29 +1,23 @@
 package health.countersign.app.hostile;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.attack.ConsortiumClients;
-import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
-import health.countersign.app.client.Outcomes.Outcome;
 import health.countersign.app.console.LogFile;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.Scopes;
 import health.countersign.app.demo.Visit;
 import health.countersign.app.laptop.Laptop;
-import health.countersign.app.laptop.LaptopPorts;
-import health.countersign.app.laptop.LaptopSettings;
-import health.countersign.client.Change;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.keys.Agreement;
+import health.countersign.lab.Usual;
 import health.countersign.processes.LongCampaign;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -59,8 +53,7 @@ class HostileInputIT {
     static void start() throws IOException {
         LogFile.quiet(false);
         files = new ConsortiumFiles(directory);
-        laptop = Laptop.start(
-                new LaptopSettings(files, LaptopPorts.free(), Agreement.laptop()), (part, milliseconds) -> {});
+        laptop = Usual.laptop(files);
         visit = new Visit(files);
     }
 
@@ -89,7 +82,7 @@ class HostileInputIT {
             }
         });
         assertRefused("gzip", rest.compressed("/v1/cards"), 400, 415);
-        assertRefused("xml", rest.post("/v1/cards", "<a/>".getBytes(StandardCharsets.UTF_8), "application/xml"), 415);
+        assertRefused("xml", rest.post("/v1/cards", "<a/>".getBytes(UTF_8), "application/xml"), 415);
     }
 
     @Test
@@ -167,11 +160,7 @@ class HostileInputIT {
     }
 
     private static String token() {
-        try {
-            return LocalTokens.of(files).token(HOSPITAL, "test", Scopes.ALL);
-        } catch (RuntimeException e) {
-            throw new AssertionError("no token", e);
-        }
+        return LocalTokens.of(files).token(HOSPITAL, "test", Scopes.ALL);
     }
 
     private static Accepted open() {
@@ -180,17 +169,7 @@ class HostileInputIT {
 
     /** A card that will be open, committed by all. */
     private static Future<Accepted> opened() {
-        ConsortiumClients clients = visit.clients();
-        Change opening =
-                Change.of("visit").entry(FhirSamples.patient(UUID.randomUUID().toString()));
-        String key = UUID.randomUUID().toString();
-        return clients.retrying()
-                .send(() -> clients.members().open(HOSPITAL, opening, key))
-                .map(Accepted::of)
-                .compose(opened -> clients.outcomes().of(opened.change()).map(outcome -> {
-                    assertThat(outcome).matches(Outcome::isCommitted);
-                    return opened;
-                }));
+        return Usual.open(visit.clients(), HOSPITAL, UUID.randomUUID().toString());
     }
 
     /** Opens cards, some at a time, until one of each lane is open. */

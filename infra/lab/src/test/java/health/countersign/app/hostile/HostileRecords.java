@@ -1,27 +1,25 @@
 package health.countersign.app.hostile;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.platform.log.LogContents;
 import health.countersign.platform.log.Topic;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Records of somebody who may write to every topic. */
 final class HostileRecords {
-    private static final Duration POLL = Duration.ofSeconds(1);
     private static final List<Topic> FLOW =
             List.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.SEALS, Topic.OUTCOMES);
     private static final List<byte[]> JUNK = List.of(
@@ -63,7 +61,9 @@ final class HostileRecords {
 
     /** All that was ever said, once more where it was, in every other lane, and in every other topic. */
     void copies() {
-        List<ConsumerRecord<byte[], byte[]>> said = said();
+        List<ConsumerRecord<byte[], byte[]>> said = LogContents.records(
+                Map.of("bootstrap.servers", brokers),
+                name -> FLOW.stream().map(Topic::wire).anyMatch(name::equals));
         assertThat(said).isNotEmpty();
         List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
         for (ConsumerRecord<byte[], byte[]> record : said) {
@@ -85,25 +85,6 @@ final class HostileRecords {
         }
     }
 
-    private List<ConsumerRecord<byte[], byte[]>> said() {
-        List<ConsumerRecord<byte[], byte[]>> said = new ArrayList<>();
-        List<TopicPartition> all = new ArrayList<>();
-        FLOW.forEach(topic -> {
-            for (int lane = 0; lane < lanes; lane++) {
-                all.add(new TopicPartition(topic.wire(), lane));
-            }
-        });
-        try (KafkaConsumer<byte[], byte[]> consumer = consumer()) {
-            consumer.assign(all);
-            consumer.seekToBeginning(all);
-            Map<TopicPartition, Long> ends = consumer.endOffsets(all);
-            while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
-                consumer.poll(POLL).forEach(said::add);
-            }
-        }
-        return said;
-    }
-
     private KafkaConsumer<byte[], byte[]> consumer() {
         return new KafkaConsumer<>(
                 Map.of("bootstrap.servers", brokers), new ByteArrayDeserializer(), new ByteArrayDeserializer());
@@ -117,19 +98,12 @@ final class HostileRecords {
                 new ByteArraySerializer())) {
             records.forEach(record -> sent.add(producer.send(record)));
         }
-        for (Future<RecordMetadata> each : sent) {
-            try {
-                each.get();
-            } catch (ExecutionException refused) {
-                throw new AssertionError("the broker refused what was to be hostile", refused);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new AssertionError(e);
-            }
-        }
+        assertThat(sent)
+                .allSatisfy(
+                        each -> assertThat(each).as("what was to be hostile").succeedsWithin(Duration.ZERO));
     }
 
     private static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
+        return text.getBytes(UTF_8);
     }
 }

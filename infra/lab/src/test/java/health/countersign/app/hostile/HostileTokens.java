@@ -1,7 +1,8 @@
 package health.countersign.app.hostile;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Base64;
@@ -44,7 +45,7 @@ final class HostileTokens {
     }
 
     private static JsonObject json(String part) {
-        return new JsonObject(new String(Base64.getUrlDecoder().decode(part), StandardCharsets.UTF_8));
+        return new JsonObject(new String(Base64.getUrlDecoder().decode(part), UTF_8));
     }
 
     private static String of(JsonObject header, JsonObject claims) {
@@ -59,6 +60,6 @@ final class HostileTokens {
     }
 
     private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
+        return text.getBytes(UTF_8);
     }
 }

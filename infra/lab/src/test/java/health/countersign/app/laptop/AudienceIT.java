@@ -7,12 +7,9 @@ import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.Scopes;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.keys.Agreement;
+import health.countersign.lab.Usual;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,9 +25,8 @@ class AudienceIT {
     @Test
     void aTokenThatWasShownToOneOrganizationIsWorthNothingAtAnother() throws Exception {
         ConsortiumFiles files = new ConsortiumFiles(directory);
-        LaptopSettings settings = new LaptopSettings(files, LaptopPorts.free(), Agreement.laptop());
 
-        try (Laptop laptop = Laptop.start(settings, (part, time) -> {})) {
+        try (Laptop laptop = Usual.laptop(files)) {
             Addresses addresses = laptop.addresses();
             URI hospital = addresses.services().get(HOSPITAL);
             URI insurer = addresses.services().get(INSURER);
@@ -54,11 +50,6 @@ class AudienceIT {
     }
 
     private static int status(URI service, String path, String token) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(service.resolve(path))
-                .header("authorization", "Bearer " + token)
-                .build();
-        return HttpClient.newHttpClient()
-                .send(request, BodyHandlers.discarding())
-                .statusCode();
+        return Usual.send(Usual.request(service.resolve(path), token)).statusCode();
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.app.laptop;
 
+import static health.countersign.processes.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +10,7 @@ import health.countersign.app.consortium.LocalTokens;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.hl7v2.wire.Frames;
+import health.countersign.lab.Usual;
 import health.countersign.member.keys.Agreement;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -18,9 +20,6 @@ import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -40,7 +38,6 @@ class Hl7v2IT {
     private static final OrganizationId OTHER = new OrganizationId("hospital-b");
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final String ORDER = "OBR|1|P1|F1|24323-8^Panel^LN|||20261222073000";
-    private static final HttpClient CLIENT = HttpClient.newHttpClient();
     private static final List<String> AT_THE_WARD = new CopyOnWriteArrayList<>();
 
     private static Vertx vertx;
@@ -56,8 +53,7 @@ class Hl7v2IT {
                 .await()
                 .actualPort();
         ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
-        laptop = Laptop.start(
-                new LaptopSettings(files, LaptopPorts.free(), Agreement.laptop().withLanes(1)), (part, millis) -> {});
+        laptop = Usual.laptop(files, Agreement.laptop().withLanes(1));
         Path feed = Files.writeString(
                 directory.resolve("feed.yaml"),
                 "feeds: {ward: {host: 127.0.0.1, port: %d, events: '%s', audience: countersign}}"
@@ -157,10 +153,6 @@ class Hl7v2IT {
         }
     }
 
-    private static void eventually(org.awaitility.core.ThrowingRunnable assertion) {
-        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(300)).untilAsserted(assertion);
-    }
-
     private static List<String> all(String number, String type, String field) throws Exception {
         return found(number, type).stream()
                 .map(resource -> resource.path(field).asText())
@@ -179,12 +171,8 @@ class Hl7v2IT {
     }
 
     private static JsonNode get(URI api, OrganizationId organization, String path) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(api.resolve(path))
-                .header(
-                        "authorization",
-                        "Bearer " + LocalTokens.of(laptop.files()).token(organization, "test", Set.of("cards:read")))
-                .build();
+        String token = LocalTokens.of(laptop.files()).token(organization, "test", Set.of("cards:read"));
         return FhirServer.JSON.readTree(
-                CLIENT.send(request, HttpResponse.BodyHandlers.ofString()).body());
+                Usual.send(Usual.request(api.resolve(path), token)).body());
     }
 }

@@ -1,6 +1,8 @@
 package health.countersign.app.laptop;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static health.countersign.processes.Eventually.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
@@ -10,12 +12,12 @@ import health.countersign.app.consortium.ConsortiumFolder;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.RandomSecret;
 import health.countersign.domain.OrganizationId;
+import health.countersign.lab.Usual;
 import health.countersign.member.keys.Agreement;
 import health.countersign.member.page.RecordPage;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.auth.SmartSettings;
 import health.countersign.platform.http.Chromium;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonObject;
@@ -23,12 +25,9 @@ import io.vertx.ext.web.Router;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -172,26 +171,16 @@ class SignInIT {
     }
 
     private HttpResponse<String> post(String form) throws IOException, InterruptedException {
-        return HttpClient.newHttpClient()
-                .send(
-                        HttpRequest.newBuilder(signIn.address().resolve("/token"))
-                                .header("content-type", "application/x-www-form-urlencoded")
-                                .POST(BodyPublishers.ofString(form))
-                                .build(),
-                        BodyHandlers.ofString());
+        return Usual.send(HttpRequest.newBuilder(signIn.address().resolve("/token"))
+                .header("content-type", "application/x-www-form-urlencoded")
+                .POST(BodyPublishers.ofString(form)));
     }
 
     private static HttpResponse<String> get(URI address, String cookie) throws IOException, InterruptedException {
-        return HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(address).header("cookie", cookie).build(), BodyHandlers.ofString());
+        return Usual.send(HttpRequest.newBuilder(address).header("cookie", cookie));
     }
 
     private static JsonObject claims(String token) {
-        return new JsonObject(
-                new String(Base64.getUrlDecoder().decode(token.split("\\.", -1)[1]), StandardCharsets.UTF_8));
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get();
+        return new JsonObject(new String(Base64.getUrlDecoder().decode(token.split("\\.", -1)[1]), UTF_8));
     }
 }

@@ -1,29 +1,26 @@
 package health.countersign.app.laptop;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static health.countersign.platform.http.JsonText.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.LocatorAssertions;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.keys.Agreement;
+import health.countersign.lab.Usual;
 import health.countersign.platform.http.Chromium;
 import health.countersign.processes.LongCampaign;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
+import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,30 +29,20 @@ import org.junit.jupiter.api.io.TempDir;
 @LongCampaign
 class WhereIsMyClaimIT {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
-    private static final double PATIENCE_MILLIS = 60_000;
 
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static Chromium chromium;
+
+    @AutoClose
     private static Laptop laptop;
 
     @BeforeAll
     static void start() {
         chromium = Chromium.start();
-        laptop = Laptop.start(
-                new LaptopSettings(new ConsortiumFiles(directory), LaptopPorts.free(), Agreement.laptop()),
-                (part, millis) -> {});
-    }
-
-    @AfterAll
-    static void stop() {
-        if (laptop != null) {
-            laptop.close();
-        }
-        if (chromium != null) {
-            chromium.close();
-        }
+        laptop = Usual.laptop(new ConsortiumFiles(directory));
     }
 
     @Test
@@ -63,31 +50,31 @@ class WhereIsMyClaimIT {
         String change = submit("R-2026-117");
         Page page = chromium.page(Chromium.WIDE);
         page.navigate(laptop.dashboard(HOSPITAL).toString());
-        eventually(page.locator("#caller")).hasText("as Hospital A", patiently());
+        assertThat(page.locator("#caller")).hasText("as Hospital A");
 
         find(page, "R-2026-117");
-        eventually(page.locator("#detail h2").first()).containsText("Committed", containing());
-        eventually(page.locator("#detail .facts")).containsText(change, containing());
-        eventually(page.locator("#detail .step[data-kind=told]")).containsText("Hospital A", containing());
-        eventually(page.locator("#found-text")).hasText("R-2026-117: 1 change", patiently());
+        assertThat(page.locator("#detail h2").first()).containsText("Committed");
+        assertThat(page.locator("#detail .facts")).containsText(change);
+        assertThat(page.locator("#detail .step[data-kind=told]")).containsText("Hospital A");
+        assertThat(page.locator("#found-text")).hasText("R-2026-117: 1 change");
 
         Page colleague = chromium.page(Chromium.WIDE);
         colleague.navigate(laptop.dashboard(HOSPITAL).toString());
-        eventually(colleague.locator("#caller")).hasText("as Hospital A", patiently());
+        assertThat(colleague.locator("#caller")).hasText("as Hospital A");
         colleague.navigate(page.url());
-        eventually(colleague.locator("#detail .facts")).containsText(change, containing());
+        assertThat(colleague.locator("#detail .facts")).containsText(change);
 
         // The stream's time: a service that had to send a change again has a later one.
         find(page, change);
-        eventually(page.locator("#found-text")).hasText(change + ": 1 change", patiently());
-        eventually(page.locator("#detail details").first()).containsText("signature", containing());
+        assertThat(page.locator("#found-text")).hasText(change + ": 1 change");
+        assertThat(page.locator("#detail details").first()).containsText("signature");
         String sent = page.locator("#detail .step[data-kind=submitted] time").textContent();
         assertThat(sent).matches("\\d\\d:\\d\\d:\\d\\d");
         find(page, sent);
-        eventually(page.locator("#found-text")).containsText(sent, containing());
-        eventually(page.locator("#change-" + change)).isVisible(visible());
+        assertThat(page.locator("#found-text")).containsText(sent);
+        assertThat(page.locator("#change-" + change)).isVisible();
         find(page, "R-2026-118");
-        eventually(page.locator("#found-text")).hasText("Nothing found for R-2026-118", patiently());
+        assertThat(page.locator("#found-text")).hasText("Nothing found for R-2026-118");
         assertThat(chromium.complaints()).isEmpty();
     }
 
@@ -96,7 +83,7 @@ class WhereIsMyClaimIT {
         Page page = chromium.page(Chromium.WIDE);
         page.navigate(laptop.dashboard(HOSPITAL).toString());
         Locator waiting = page.locator("#waiting");
-        eventually(waiting).containsText("No change that Hospital A knows of waits", containing());
+        assertThat(waiting).containsText("No change that Hospital A knows of waits");
 
         // Nobody is away on this machine, and it has no certificates.
         page.route("**/v1/consortium/status", route -> {
@@ -110,10 +97,10 @@ class WhereIsMyClaimIT {
         });
         page.locator("#members").click();
 
-        eventually(waiting).containsText("7 changes for Hospital B", containing());
-        eventually(waiting).containsText("1 change for seals", containing());
-        eventually(waiting.locator("[data-soon=true]")).containsText("CN=<hospital-a>Kafkaended", containing());
-        eventually(waiting.locator("[data-soon=false]")).containsText("CN=recordsHTTPSends", containing());
+        assertThat(waiting).containsText("7 changes for Hospital B");
+        assertThat(waiting).containsText("1 change for seals");
+        assertThat(waiting.locator("[data-soon=true]")).containsText("CN=<hospital-a>Kafkaended");
+        assertThat(waiting.locator("[data-soon=false]")).containsText("CN=recordsHTTPSends");
         page.close();
     }
 
@@ -124,39 +111,16 @@ class WhereIsMyClaimIT {
 
     /** Opens the card of a patient who has this number. */
     private static String submit(String number) throws Exception {
-        JsonObject patient = new JsonObject()
-                .put("resourceType", "Patient")
-                .put("id", "4711")
-                .put("identifier", new JsonArray().add(new JsonObject().put("value", number)));
-        JsonObject change = new JsonObject()
-                .put("reason", "registered")
-                .put("entries", new JsonArray().add(new JsonObject().put("resource", patient)));
-        HttpRequest request = HttpRequest.newBuilder(
-                        laptop.addresses().services().get(HOSPITAL).resolve("/v1/cards"))
+        JsonObject change = json("""
+                {reason: 'registered', entries: [{resource: {resourceType: 'Patient', id: '4711',
+                 identifier: [{value: ?}]}}]}
+                """, number);
+        String token = LocalTokens.of(laptop.files()).token(HOSPITAL, "sender", Set.of("cards:write"));
+        URI cards = laptop.addresses().services().get(HOSPITAL).resolve("/v1/cards");
+        HttpResponse<String> answer = Usual.send(Usual.request(cards, token)
                 .header("content-type", "application/json")
-                .header(
-                        "authorization",
-                        "Bearer " + LocalTokens.of(laptop.files()).token(HOSPITAL, "sender", Set.of("cards:write")))
-                .POST(BodyPublishers.ofString(change.encode()))
-                .build();
-        HttpResponse<String> answer = HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+                .POST(BodyPublishers.ofString(change.encode())));
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
         return new JsonObject(answer.body()).getString("change");
-    }
-
-    private static LocatorAssertions eventually(Locator locator) {
-        return assertThat(locator);
-    }
-
-    private static LocatorAssertions.HasTextOptions patiently() {
-        return new LocatorAssertions.HasTextOptions().setTimeout(PATIENCE_MILLIS);
-    }
-
-    private static LocatorAssertions.ContainsTextOptions containing() {
-        return new LocatorAssertions.ContainsTextOptions().setTimeout(PATIENCE_MILLIS);
-    }
-
-    private static LocatorAssertions.IsVisibleOptions visible() {
-        return new LocatorAssertions.IsVisibleOptions().setTimeout(PATIENCE_MILLIS);
     }
 }

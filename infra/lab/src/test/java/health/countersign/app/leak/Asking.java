@@ -1,5 +1,6 @@
 package health.countersign.app.leak;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
@@ -10,7 +11,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.client.WebClient;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,9 +64,9 @@ public final class Asking implements AutoCloseable {
 
     /** A problem names the path of its request, where the visitor wrote what it looked for. */
     private static byte[] withoutPath(Buffer answer, Cell cell) {
-        return answer.toString(StandardCharsets.ISO_8859_1)
+        return answer.toString(ISO_8859_1)
                 .replace(URI.create(cell.address()).getRawPath(), "")
-                .getBytes(StandardCharsets.ISO_8859_1);
+                .getBytes(ISO_8859_1);
     }
 
     @Override

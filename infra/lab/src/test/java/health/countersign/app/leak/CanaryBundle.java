@@ -1,12 +1,13 @@
 package health.countersign.app.leak;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.domain.Section;
 import health.countersign.member.review.resource.SectionTable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -52,8 +53,7 @@ public final class CanaryBundle {
     public static CanaryBundle of(String patient) throws IOException {
         try (InputStream file =
                 new GZIPInputStream(CanaryBundle.class.getResourceAsStream("/patients/" + patient + ".json.gz"))) {
-            CanaryBundle bundle =
-                    new CanaryBundle(new JsonObject(new String(file.readAllBytes(), StandardCharsets.UTF_8)));
+            CanaryBundle bundle = new CanaryBundle(new JsonObject(new String(file.readAllBytes(), UTF_8)));
             bundle.bundle.getJsonArray("entry").forEach(entry -> bundle.replaceEntry((JsonObject) entry));
             return bundle;
         }
@@ -116,7 +116,7 @@ public final class CanaryBundle {
 
     private static String decoded(String data) {
         try {
-            return new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8);
+            return new String(Base64.getDecoder().decode(data), UTF_8);
         } catch (IllegalArgumentException notBase64) {
             return data;
         }
@@ -175,7 +175,7 @@ public final class CanaryBundle {
             case "id" -> shared("id " + text, CanaryBundle::word);
             case "reference" -> reference(text);
             case "code" -> shared("code " + system + text, CanaryBundle::word);
-            case "data" -> Base64.getEncoder().encodeToString(own(word(++made)).getBytes(StandardCharsets.UTF_8));
+            case "data" -> Base64.getEncoder().encodeToString(own(word(++made)).getBytes(UTF_8));
             default -> own(word(++made));
         };
     }

@@ -1,14 +1,14 @@
 package health.countersign.app.leak;
 
+import static health.countersign.platform.http.JsonText.json;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.records.FhirFileReader;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.domain.Section;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,7 +27,7 @@ class CanaryBundleTest {
         List<SourceEntry> taken = FhirFileReader.readFile("patient.json", new ByteArrayInputStream(bundle.json()));
 
         assertThat(taken).hasSize(bundle.entries()).allSatisfy(entry -> {
-            JsonObject resource = new JsonObject(new String(entry.body().array(), StandardCharsets.UTF_8));
+            JsonObject resource = new JsonObject(new String(entry.body().array(), UTF_8));
             assertThat(bundle.has(resource)).isTrue();
             assertThat(bundle.uncovered(resource)).as(entry.type()).isEmpty();
         });
@@ -35,13 +35,10 @@ class CanaryBundleTest {
 
     @Test
     void aFieldWithoutACanaryIsNoticedWhereverItStands() {
-        JsonObject resource = new JsonObject()
-                .put("resourceType", "Observation")
-                .put("id", "an-id-that-is-ours")
-                .put("effectiveDateTime", "2024-05-06T10:15:00Z")
-                .put("valueQuantity", new JsonObject().put("value", 36.6).put("unit", "Kanarie00001qzj"))
-                .put("note", new JsonArray().add(new JsonObject().put("text", "in clear")))
-                .put("total", new JsonObject().put("value", 12.5).put("currency", "USD"));
+        JsonObject resource = json("""
+                {resourceType: 'Observation', id: 'an-id-that-is-ours', effectiveDateTime: '2024-05-06T10:15:00Z',
+                 valueQuantity: {value: 36.6, unit: 'Kanarie00001qzj'}, note: [{text: 'in clear'}],
+                 total: {value: 12.5, currency: 'USD'}}""");
 
         assertThat(bundle.uncovered(resource))
                 .containsExactlyInAnyOrder("id", "effectiveDateTime", "valueQuantity.value", "note.text");

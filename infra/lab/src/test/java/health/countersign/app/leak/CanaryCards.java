@@ -1,18 +1,18 @@
 package health.countersign.app.leak;
 
+import static health.countersign.processes.Eventually.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.client.Accepted;
 import health.countersign.client.Change;
-import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
-import io.vertx.core.Future;
+import health.countersign.lab.Usual;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -71,9 +71,11 @@ public final class CanaryCards {
         parties.listed()
                 .ifPresent(listed -> opening.with(
                         "parties", listed.stream().map(OrganizationId::value).toList()));
-        return committed(clients.members()
-                .open(author, opening, UUID.randomUUID().toString())
-                .map(CanaryCards::taken));
+        return await(Usual.committed(
+                        clients,
+                        clients.members()
+                                .open(author, opening, UUID.randomUUID().toString())))
+                .card();
     }
 
     /** Proposes what reviewers refuse: a fact of the sender's invention, and places that only the sender names. */
@@ -88,7 +90,8 @@ public final class CanaryCards {
         Change change = body(Section.MEDICAL, Parties.ALL, resource).with("facts", new JsonArray().add(secrets.make()));
         Accepted taken = clients.members()
                 .submit(author, card, change, secrets.make())
-                .map(CanaryCards::taken)
+                .map(Usual::succeeded)
+                .map(Accepted::of)
                 .await(PATIENCE_SECONDS, TimeUnit.SECONDS);
         assertThat(clients.outcomes()
                         .of(taken.change())
@@ -98,35 +101,18 @@ public final class CanaryCards {
         assertThat(clients.outcomes().refusals(taken.change())).isNotEmpty();
     }
 
-    private static Accepted taken(Response reply) {
-        assertThat(reply.isSuccess()).as(reply.problem().toString()).isTrue();
-        return Accepted.of(reply);
-    }
-
     private void change(String card, Section section, Parties parties, JsonObject resource) throws Exception {
         Change change = body(section, parties, resource);
-        committed(clients.members()
-                .submit(author, card, change, UUID.randomUUID().toString())
-                .map(CanaryCards::taken));
+        await(Usual.committed(
+                clients,
+                clients.members().submit(author, card, change, UUID.randomUUID().toString())));
     }
 
     private Change body(Section section, Parties parties, JsonObject resource) {
-        return Change.of(secrets.make(section, parties)).entry(resource.encode().getBytes(StandardCharsets.UTF_8));
+        return Change.of(secrets.make(section, parties)).entry(resource.encode().getBytes(UTF_8));
     }
 
     private static JsonObject resource(String type, String id) {
         return new JsonObject().put("resourceType", type).put("id", id);
-    }
-
-    private String committed(Future<Accepted> taken) throws Exception {
-        Accepted accepted = taken.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        boolean committed = clients.outcomes()
-                .of(accepted.change())
-                .await(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                .isCommitted();
-        assertThat(committed)
-                .as(clients.outcomes().refusals(accepted.change()).toString())
-                .isTrue();
-        return accepted.card();
     }
 }

@@ -1,7 +1,7 @@
 package health.countersign.app.leak;
 
+import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.cluster.ConsortiumProcesses;
@@ -18,7 +18,6 @@ import health.countersign.domain.Parties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,7 +26,6 @@ import java.util.stream.Stream;
  * is told, and at the end in all that anybody keeps.
  */
 public final class LeakCheck {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final OrganizationId AUTHOR = new OrganizationId("hospital-a");
     /** Without the clinic. */
     private static final Parties FEW = Parties.of(Stream.of("billing-office", "hospital-a", "hospital-b", "insurer")
@@ -67,7 +65,7 @@ public final class LeakCheck {
 
     /** Looks at every answer, stream and metric, and at all that is shared. */
     public void look(ConsortiumClients clients, ConsortiumProcesses programs) throws Exception {
-        await().atMost(PATIENCE).untilAsserted(() -> new ReadRights(document, bundle).assertShown(clients));
+        eventually(() -> new ReadRights(document, bundle).assertShown(clients));
         Story story = Story.of(clients);
         LocalTokens issuer = LocalTokens.of(files);
         List<Visitor> watchers = Visitor.watching(issuer, document);

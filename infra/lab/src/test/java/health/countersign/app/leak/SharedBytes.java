@@ -4,18 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.Transaction;
-import java.time.Duration;
+import health.countersign.platform.log.LogContents;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** What everybody can read: all records of all topics, all transactions of the ledger. */
 public final class SharedBytes {
@@ -23,37 +19,13 @@ public final class SharedBytes {
 
     /** The topics of which a record holds one of the texts. */
     public static Set<String> inTopics(Scan scan, String kafka) {
-        Map<String, Object> settings = Map.of(
-                "bootstrap.servers",
-                kafka,
-                "group.id",
-                UUID.randomUUID().toString(),
-                "auto.offset.reset",
-                "earliest",
-                "enable.auto.commit",
-                false);
-        Set<String> found = new HashSet<>();
-        try (KafkaConsumer<byte[], byte[]> consumer =
-                new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            List<TopicPartition> partitions = consumer.listTopics().values().stream()
-                    .flatMap(List::stream)
-                    .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
-                    .toList();
-            consumer.assign(partitions);
-            consumer.seekToBeginning(partitions);
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            int read = 0;
-            while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
-                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofSeconds(1))) {
-                    read++;
-                    parts(record)
-                            .filter(bytes -> bytes != null && scan.find(bytes).isPresent())
-                            .forEach(bytes -> found.add(record.topic()));
-                }
-            }
-            assertThat(read).isPositive();
-        }
-        return found;
+        var records = LogContents.records(Map.of("bootstrap.servers", kafka), topic -> true);
+        assertThat(records).isNotEmpty();
+        return records.stream()
+                .filter(record -> parts(record)
+                        .anyMatch(bytes -> bytes != null && scan.find(bytes).isPresent()))
+                .map(ConsumerRecord::topic)
+                .collect(Collectors.toSet());
     }
 
     private static Stream<byte[]> parts(ConsumerRecord<byte[], byte[]> record) {

@@ -1,7 +1,8 @@
 package health.countersign.app.leak;
 
+import static health.countersign.platform.http.JsonText.json;
+import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.leak.Story.Change;
@@ -11,7 +12,6 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 
 /** What the streams deliver: of which changes each organization hears, and that nobody hears any content. */
 final class Streams {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final ConsortiumClients clients;
     private final Secrets secrets;
@@ -34,19 +33,17 @@ final class Streams {
 
     /** Listens in the name of every visitor, each asking for everything and for all sections by name. */
     void check(List<Visitor> visitors) {
-        JsonObject greedy = new JsonObject()
-                .put(
-                        "sections",
-                        new JsonArray(
-                                Stream.of(Section.values()).map(Section::wire).toList()))
-                .put("cards", new JsonArray(List.copyOf(story.cards().keySet())));
+        JsonObject greedy = json(
+                "{sections: ?, cards: ?}",
+                new JsonArray(Stream.of(Section.values()).map(Section::wire).toList()),
+                new JsonArray(List.copyOf(story.cards().keySet())));
         List<Taps> taps = new ArrayList<>();
         try {
             visitors.stream()
                     .filter(visitor -> visitor.kind() != Kind.SCOPELESS)
                     .forEach(visitor -> taps.add(
                             Taps.open(clients.vertx(), clients.addresses().notification(), visitor, greedy)));
-            taps.forEach(tap -> await().atMost(PATIENCE).untilAsserted(() -> check(tap)));
+            taps.forEach(tap -> eventually(() -> check(tap)));
         } finally {
             taps.forEach(Taps::close);
         }

@@ -1,5 +1,7 @@
 package health.countersign.app.leak;
 
+import static health.countersign.platform.http.JsonText.json;
+
 import health.countersign.app.leak.Visitor.Kind;
 import health.countersign.domain.OrganizationId;
 import io.vertx.core.Future;
@@ -53,11 +55,7 @@ public final class Taps implements AutoCloseable {
         return sockets.connect(options).onSuccess(socket -> {
             socket.textMessageHandler(this::keep);
             socket.closeHandler(v -> close(socket.closeStatusCode()));
-            socket.writeTextMessage(new JsonObject()
-                    .put("type", "subscribe")
-                    .put("id", "greedy")
-                    .put("filter", greedy)
-                    .put("cursor", "start")
+            socket.writeTextMessage(json("{type: 'subscribe', id: 'greedy', filter: ?, cursor: 'start'}", greedy)
                     .encode());
         });
     }

@@ -9,16 +9,13 @@ import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ClosedLoopTest {
-    private static final Vertx VERTX = Vertx.vertx();
 
-    @AfterAll
-    static void close() {
-        VERTX.close().await();
-    }
+    @AutoClose
+    private static final Vertx VERTX = Vertx.vertx();
 
     @Test
     void eachClientWaitsForItsAnswer() {

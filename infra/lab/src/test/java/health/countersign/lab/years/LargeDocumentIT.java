@@ -1,5 +1,6 @@
 package health.countersign.lab.years;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -60,7 +61,7 @@ class LargeDocumentIT {
             Card card = valley.office("ward").open();
             upload();
             describe(card);
-            await().atMost(Valley.PATIENCE).until(() -> Files.exists(copy("lab")) && Files.exists(copy("clinic")));
+            until(() -> Files.exists(copy("lab")) && Files.exists(copy("clinic")));
             valley.service("ward").process().kill();
 
             manyReadItAtOnce();
@@ -92,25 +93,19 @@ class LargeDocumentIT {
         String document = """
                 {"resourceType": "DocumentReference", "status": "current", "subject": {"reference": "Patient/%s"},
                  "content": [{"attachment": {"url": "Binary/%s"}}]}""".formatted(card.patient(), file);
-        HttpResponse<String> answer = await().pollDelay(Duration.ZERO)
-                .atMost(Valley.PATIENCE)
-                .until(
-                        () -> HTTP.send(
-                                request("ward", "/fhir/DocumentReference")
-                                        .POST(BodyPublishers.ofString(document))
-                                        .build(),
-                                BodyHandlers.ofString()),
-                        each -> each.statusCode() < 503);
+        HttpResponse<String> answer = until(
+                () -> HTTP.send(
+                        request("ward", "/fhir/DocumentReference")
+                                .POST(BodyPublishers.ofString(document))
+                                .build(),
+                        BodyHandlers.ofString()),
+                each -> each.statusCode() < 503);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
     }
 
     /** All answers begin before the first is read. */
     private void manyReadItAtOnce() throws IOException, InterruptedException {
-        await().atMost(Valley.PATIENCE)
-                .until(() -> valley.office("lab")
-                        .get("/fhir/DocumentReference")
-                        .body()
-                        .contains(file));
+        until(() -> valley.office("lab").get("/fhir/DocumentReference").body().contains(file));
         List<HttpResponse<InputStream>> answers = new ArrayList<>();
         while (answers.size() < AT_ONCE) {
             answers.add(download());

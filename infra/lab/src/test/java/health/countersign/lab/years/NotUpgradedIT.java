@@ -1,7 +1,8 @@
 package health.countersign.lab.years;
 
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.console.LogFile;
 import health.countersign.lab.run.AnyProgram;
@@ -77,7 +78,7 @@ class NotUpgradedIT {
             validator.terminate(Valley.PATIENCE);
             valley.awaitNextVersion();
             String missed = ward.observe(card);
-            await().atMost(Valley.PATIENCE).until(() -> blind.logTail(200).contains("failed verification"));
+            until(() -> blind.logTail(200).contains("failed verification"));
             assertThat(clinic.get(card.path() + "/history").json().getJsonArray("changes"))
                     .hasSize(2);
 
@@ -85,7 +86,7 @@ class NotUpgradedIT {
             valley.awaitVersion("clinic");
             ward.awaitEntries(card, clinic.observe(card));
             clinic.awaitEntries(card, missed);
-            await().atMost(Valley.PATIENCE).untilAsserted(() -> {
+            eventually(() -> {
                 assertThat(clinic.get(card.path() + "/history").json().getJsonArray("changes"))
                         .hasSize(4);
                 assertThat(clinic.get(card.path()).json().getJsonArray("flags")).isEmpty();

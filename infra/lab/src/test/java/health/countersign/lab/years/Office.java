@@ -1,5 +1,6 @@
 package health.countersign.lab.years;
 
+import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -111,7 +112,7 @@ record Office(String id, Path directory, int port) {
 
     /** The change, or one that took its place. */
     void awaitCommitted(String change) {
-        await().pollDelay(Duration.ZERO).atMost(Valley.PATIENCE).untilAsserted(() -> {
+        eventually(() -> {
             Told report = latest(change);
             assertThat(report.json().getString("state"))
                     .as("%s at %s: %s", change, id, report)
@@ -126,8 +127,7 @@ record Office(String id, Path directory, int port) {
 
     /** Returns when the card shows these entries here. */
     void awaitEntries(Card card, String... entries) {
-        await().atMost(Valley.PATIENCE)
-                .untilAsserted(() -> assertThat(get(card.path()).body()).contains(entries));
+        eventually(() -> assertThat(get(card.path()).body()).contains(entries));
     }
 
     Set<Integer> laneVersions() {

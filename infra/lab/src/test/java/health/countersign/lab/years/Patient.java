@@ -1,14 +1,15 @@
 package health.countersign.lab.years;
 
+import static health.countersign.platform.http.JsonText.objectAt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.FhirSamples;
+import health.countersign.app.command.Said;
 import health.countersign.app.leak.Scan;
 import health.countersign.client.Change;
 import health.countersign.domain.Wrap;
 import health.countersign.lab.years.Office.Card;
-import health.countersign.lab.years.Valley.Said;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -64,10 +65,7 @@ final class Patient {
         assertThat(practice.get(card.path() + "/history").body()).contains(BEFORE, DURING);
 
         JsonObject now = hospice.get(card.path()).json();
-        JsonObject given = now.getJsonObject("sections")
-                .getJsonObject("consent")
-                .getJsonArray("entries")
-                .getJsonObject(0);
+        JsonObject given = objectAt(now, "/sections/consent/entries/0");
         assertThat(given.getString("effect")).isEqualTo("enforced");
         assertThat(now.getJsonArray("readers")).containsExactly("practice");
         hospice.change(card, consent(consent, "inactive"));

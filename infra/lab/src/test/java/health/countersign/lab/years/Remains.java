@@ -12,6 +12,7 @@ import health.countersign.lab.years.Office.Card;
 import health.countersign.member.MemberSettings;
 import health.countersign.member.keys.WrappingKey;
 import health.countersign.platform.log.EventCodec;
+import health.countersign.platform.log.LogContents;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.settings.Settings;
 import java.io.IOException;
@@ -28,17 +29,14 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** What somebody could find of the medical section of a card who has every disk of a valley, while its programs run. */
 final class Remains {
@@ -129,21 +127,9 @@ final class Remains {
         Map<String, Object> settings = Settings.read(MemberSettings.class, Optional.of(file), Map.of())
                 .kafka()
                 .common();
-        List<Event> events = new ArrayList<>();
-        try (KafkaConsumer<byte[], byte[]> consumer =
-                new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            List<TopicPartition> partitions = Stream.of(Topic.PROPOSALS, Topic.KEYS)
-                    .flatMap(topic -> consumer.partitionsFor(topic.wire()).stream())
-                    .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
-                    .toList();
-            consumer.assign(partitions);
-            consumer.seekToBeginning(partitions);
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
-                consumer.poll(Duration.ofSeconds(1)).forEach(record -> events.addAll(events(record.value())));
-            }
-        }
-        return events;
+        return LogContents.records(settings, Set.of(Topic.PROPOSALS.wire(), Topic.KEYS.wire())::contains).stream()
+                .flatMap(record -> events(record.value()).stream())
+                .toList();
     }
 
     private List<Event> events(byte[] record) {

@@ -1,14 +1,15 @@
 package health.countersign.lab.years;
 
+import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.attack.FhirSamples;
+import health.countersign.app.command.Said;
 import health.countersign.app.console.LogFile;
 import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.lab.run.AnyProgram;
 import health.countersign.lab.years.Office.Card;
-import health.countersign.lab.years.Valley.Said;
 import health.countersign.member.store.proposal.Outbox.OutboxRecord;
 import health.countersign.processes.LongCampaign;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -155,9 +157,7 @@ class TenYearsIT {
                         + " --seal 3~of~(clinic,hospice,lab,practice,ward)")
                 .fingerprint();
         valley.service("clinic").restart();
-        await().atMost(Valley.PATIENCE)
-                .until(() ->
-                        valley.office("clinic").get("/v1/consortium/status").status() == 200);
+        until(() -> valley.office("clinic").get("/v1/consortium/status").status() == 200);
         valley.succeed("consortium agree @clinic/amendment.json --dir @clinic --fingerprint " + fingerprint);
         valley.agree(fingerprint, "lab", "ward");
         ExecutorService operators = Executors.newCachedThreadPool();
@@ -170,13 +170,12 @@ class TenYearsIT {
     }
 
     private void unlock(String id, String fingerprint) {
-        await().atMost(Valley.PATIENCE)
-                .until(() -> valley.run("consortium unlock --dir @" + id).text().contains(fingerprint));
+        until(() -> valley.run("consortium unlock --dir @" + id).text().contains(fingerprint));
         valley.succeed("consortium unlock --dir @%s --wait 180 --fingerprint %s".formatted(id, fingerprint));
     }
 
     private void servicesKnowEachOtherByTheirNewKeys() {
-        await().atMost(Valley.PATIENCE).untilAsserted(() -> {
+        eventually(() -> {
             assertThat(ward.readsAt("hospice", withHistory).body()).contains("\"organization\":\"hospice\"");
             assertThat(valley.office("hospice").readsAt("lab", withHistory).body())
                     .contains("\"organization\":\"lab\"");
@@ -239,11 +238,7 @@ class TenYearsIT {
 
     private void lose(String... folders) throws IOException {
         for (String folder : folders) {
-            try (Stream<Path> files = Files.list(valley.path(folder))) {
-                for (Path file : files.toList()) {
-                    Files.delete(file);
-                }
-            }
+            PathUtils.cleanDirectory(valley.path(folder));
         }
     }
 }

@@ -1,20 +1,16 @@
 package health.countersign.lab.years;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import health.countersign.app.CountersignMain;
 import health.countersign.app.cluster.ProgramProcess;
 import health.countersign.app.cluster.ProgramProcess.Program;
+import health.countersign.app.command.Said;
 import health.countersign.lab.run.AnyProgram;
 import health.countersign.platform.access.Principal;
 import health.countersign.processes.FreePorts;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,14 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 
 /** Organizations, each with a directory that stands for its machine, and their operators at a shell. */
 final class Valley implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(3);
 
-    private static final Pattern FINGERPRINT = Pattern.compile("Fingerprint of this \\w+: (\\w+)");
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final String TERMS = """
             {"id": "valley", "lanes": 2, "ledger": "embedded", "seal": "2 of (clinic, lab, ward)",
@@ -52,13 +47,6 @@ final class Valley implements AutoCloseable {
         this.grounds = grounds;
     }
 
-    /** What a command said, and how it ended. */
-    record Said(int exit, String text) {
-        String fingerprint() {
-            return FINGERPRINT.matcher(text).results().findFirst().orElseThrow().group(1);
-        }
-    }
-
     Office office(String id) {
         return offices.get(id);
     }
@@ -68,11 +56,7 @@ final class Valley implements AutoCloseable {
     }
 
     void write(String name, String text) {
-        try {
-            Files.writeString(path(name), text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Uncheck.get(() -> Files.writeString(path(name), text));
     }
 
     /** The steps of docs/founding.md, by clinic, lab and ward. */
@@ -131,14 +115,12 @@ final class Valley implements AutoCloseable {
 
     private ProgramProcess start(String id, AnyProgram program) {
         Path file = settings(id, program);
-        try {
-            int management = YAML.readTree(file.toFile()).at("/management/port").asInt();
-            String name = id + "-" + program;
-            programs.put(name, ProgramProcess.start(program, new Program(name, file, management), path("logs")));
-            return programs.get(name);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        int management = Uncheck.get(() -> YAML.readTree(file.toFile()))
+                .at("/management/port")
+                .asInt();
+        String name = id + "-" + program;
+        programs.put(name, ProgramProcess.start(program, new Program(name, file, management), path("logs")));
+        return programs.get(name);
     }
 
     ProgramProcess service(String id) {
@@ -200,22 +182,12 @@ final class Valley implements AutoCloseable {
     }
 
     Said succeed(String command) {
-        Said said = run(command);
-        assertThat(said.exit()).as("%s: %s", command, said.text()).isZero();
-        return said;
+        return run(command).ok();
     }
 
-    /** A word that begins with {@code @} is a path in the valley; {@code ~} is a space within a word. */
+    /** See {@link Said#at}. */
     Said run(String command) {
-        StringWriter said = new StringWriter();
-        int exit = CountersignMain.commandLine()
-                .setOut(new PrintWriter(said))
-                .setErr(new PrintWriter(said))
-                .execute(Stream.of(command.split(" +"))
-                        .map(word ->
-                                word.startsWith("@") ? path(word.substring(1)).toString() : word.replace('~', ' '))
-                        .toArray(String[]::new));
-        return new Said(exit, said.toString());
+        return Said.at(root, command);
     }
 
     @Override

@@ -30,10 +30,6 @@ public record LedgerReport(List<LaneReport> lanes, List<String> foreign, List<Am
         return lanes.stream().mapToLong(LaneReport::transactions).sum();
     }
 
-    public long changes() {
-        return lanes.stream().mapToLong(LaneReport::changes).sum();
-    }
-
     /** As a person reads it. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();

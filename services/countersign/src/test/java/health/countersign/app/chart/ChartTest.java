@@ -3,7 +3,6 @@ package health.countersign.app.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import health.countersign.app.console.CommandFailure;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.io.function.Uncheck;
 import org.junit.jupiter.api.Test;
 
 /** What people read at a terminal, from what a service answers. */
@@ -35,13 +35,9 @@ class ChartTest {
                 """, "/v1/cards/a/proposals", "{\"proposals\":" + " []}"));
 
     private JsonNode answer(String path) {
-        try {
-            return new ObjectMapper()
-                    .readTree(Optional.ofNullable(answers.get(path))
-                            .orElseThrow(() -> new CommandFailure(Exit.NO, "there is no " + path)));
-        } catch (JsonProcessingException mistyped) {
-            throw new AssertionError(path, mistyped);
-        }
+        String text = Optional.ofNullable(answers.get(path))
+                .orElseThrow(() -> new CommandFailure(Exit.NO, "there is no " + path));
+        return Uncheck.get(() -> new ObjectMapper().readTree(text));
     }
 
     private static String entry(String type, String id, String resource) {
@@ -74,16 +70,7 @@ class ChartTest {
                 .map(end -> new Entry(
                         "a",
                         new ObjectMapper()
-                                .createObjectNode()
-                                .set(
-                                        "resource",
-                                        new ObjectMapper()
-                                                .createObjectNode()
-                                                .set(
-                                                        "effectivePeriod",
-                                                        new ObjectMapper()
-                                                                .createObjectNode()
-                                                                .put("end", end)))))
+                                .valueToTree(Map.of("resource", Map.of("effectivePeriod", Map.of("end", end))))))
                 .map(Entry::isCurrent)
                 .containsExactly(true, true, true, false, false);
     }

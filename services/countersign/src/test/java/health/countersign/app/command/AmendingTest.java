@@ -2,7 +2,6 @@ package health.countersign.app.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.CountersignMain;
 import health.countersign.app.console.Exit;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
@@ -20,8 +19,6 @@ import health.countersign.member.charter.EpochDrafts;
 import health.countersign.member.charter.History;
 import health.countersign.member.keys.KeyDirectory;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,9 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,26 +36,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands that amend a consortium, in the directory of {@code consortium init}. */
 @Tag("campaign")
 class AmendingTest {
-    private static final Pattern FINGERPRINT = Pattern.compile("Fingerprint of this amendment: (\\w+)");
     private static final OrganizationId CLINIC = new OrganizationId("clinic");
 
     @TempDir
     private Path root;
 
     private Consortium founded;
+
+    @AutoClose
     private PlayedService service;
-
-    private record Said(int exit, String text) {
-        Said is(int expected, String... words) {
-            assertThat(exit).as(text).isEqualTo(expected);
-            Stream.of(words).forEach(word -> assertThat(text).contains(word));
-            return this;
-        }
-
-        String fingerprint() {
-            return FINGERPRINT.matcher(text).results().findFirst().orElseThrow().group(1);
-        }
-    }
 
     @BeforeEach
     void found() throws IOException {
@@ -74,11 +59,6 @@ class AmendingTest {
                         file, Files.readString(file).replaceFirst("(management:\\s+port: )\\d+", "$1" + port));
             }
         }
-    }
-
-    @AfterEach
-    void close() {
-        service.close();
     }
 
     @Test
@@ -341,15 +321,6 @@ class AmendingTest {
 
     /** A word that begins with {@code @} is a path in this test's directory. */
     private Said run(String command) {
-        StringWriter said = new StringWriter();
-        int exit = CountersignMain.commandLine()
-                .setOut(new PrintWriter(said))
-                .setErr(new PrintWriter(said))
-                .execute(Stream.of(command.split(" +"))
-                        .map(word -> word.startsWith("@")
-                                ? root.resolve(word.substring(1)).toString()
-                                : word)
-                        .toArray(String[]::new));
-        return new Said(exit, said.toString());
+        return Said.at(root, command);
     }
 }

@@ -2,7 +2,6 @@ package health.countersign.app.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.CountersignMain;
 import health.countersign.app.console.Exit;
 import health.countersign.domain.Consortium;
 import health.countersign.ledger.ConsortiumFile;
@@ -11,15 +10,12 @@ import health.countersign.ledger.Transaction;
 import health.countersign.member.keys.ConsortiumFounding;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,29 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three founders, each with a directory that stands for its machine. */
 class FoundingApartTest {
     private static final List<String> FOUNDERS = List.of("desk", "lab", "ward");
-    private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
 
     @TempDir
     private Path root;
 
     private Path draft;
     private String fingerprint;
-
-    private record Said(int exit, String text) {
-        Said ok() {
-            assertThat(exit).as(text).isZero();
-            return this;
-        }
-
-        void refused(String why) {
-            assertThat(text).contains(why);
-            assertThat(exit).isEqualTo(Exit.USAGE);
-        }
-
-        String fingerprint() {
-            return FINGERPRINT.matcher(text).results().findFirst().orElseThrow().group();
-        }
-    }
 
     @BeforeEach
     void everybodyMakesKeysAndOneMakesTheDraft() {
@@ -162,7 +141,7 @@ class FoundingApartTest {
                 .ok()
                 .fingerprint();
 
-        sign("ward", forged).refused("the draft was not made of " + member("ward"));
+        sign("ward", forged).is(Exit.USAGE, "the draft was not made of " + member("ward"));
     }
 
     @Test
@@ -172,8 +151,8 @@ class FoundingApartTest {
                 root.resolve("lowered.json"), read(sent("desk")).replace("2 of (", "1 of ("));
         Files.writeString(member("lab"), read(member("lab")).replace("lab.example", "evil.example"));
 
-        sign("ward", lowered).refused("it is not what desk signed");
-        draft(draft).refused("it is not what lab signed");
+        sign("ward", lowered).is(Exit.USAGE, "it is not what desk signed");
+        draft(draft).is(Exit.USAGE, "it is not what lab signed");
     }
 
     @Test
@@ -191,7 +170,7 @@ class FoundingApartTest {
     void whoeverFinishesTooEarlyIsToldForWhomItWaits() {
         sign("lab", draft).ok();
 
-        run("finish", root.resolve("lab")).refused("round 1 of 2 waits for desk, ward");
+        run("finish", root.resolve("lab")).is(Exit.USAGE, "round 1 of 2 waits for desk, ward");
         assertThat(root.resolve("lab/consortium.json")).doesNotExist();
     }
 
@@ -215,7 +194,7 @@ class FoundingApartTest {
         Path second = root.resolve("second.json");
         assertThat(draft(second).ok().text()).contains("Station Süd");
         assertThat(read(root.resolve("ward/organizations/ward/keys/seal.key"))).isEqualTo(key);
-        sign("lab", draft, second).refused("are different drafts");
+        sign("lab", draft, second).is(Exit.USAGE, "are different drafts");
     }
 
     @Test
@@ -231,7 +210,7 @@ class FoundingApartTest {
                         "medical",
                         "--url",
                         "https://new.example")
-                .refused("the name of the organization is empty");
+                .is(Exit.USAGE, "the name of the organization is empty");
 
         prepare("new", "new", "medical").ok();
     }
@@ -241,9 +220,9 @@ class FoundingApartTest {
         Path signed = signedInTurn();
         Files.delete(member("ward"));
 
-        prepare("ward", "ward", "medical").refused("put ID.member.json back");
-        sign("ward", signed).refused("put ID.member.json back");
-        run("finish", root.resolve("ward"), signed).refused("put ID.member.json back");
+        prepare("ward", "ward", "medical").is(Exit.USAGE, "put ID.member.json back");
+        sign("ward", signed).is(Exit.USAGE, "put ID.member.json back");
+        run("finish", root.resolve("ward"), signed).is(Exit.USAGE, "put ID.member.json back");
     }
 
     @Test
@@ -251,11 +230,11 @@ class FoundingApartTest {
         Path signed = signedInTurn();
         run("init", root.resolve("trial")).ok();
 
-        prepare("ward", "clinic", "medical").refused("has other keys already");
-        prepare("trial", "clinic", "medical").refused("has a consortium already");
-        run("init", root.resolve("ward")).refused("has the keys of one organization alone");
-        run("finish", root.resolve("trial"), signed).refused("has another consortium already");
-        draft(root.resolve("trial/consortium.json")).refused("is not a founding file");
+        prepare("ward", "clinic", "medical").is(Exit.USAGE, "has other keys already");
+        prepare("trial", "clinic", "medical").is(Exit.USAGE, "has a consortium already");
+        run("init", root.resolve("ward")).is(Exit.USAGE, "has the keys of one organization alone");
+        run("finish", root.resolve("trial"), signed).is(Exit.USAGE, "has another consortium already");
+        draft(root.resolve("trial/consortium.json")).is(Exit.USAGE, "is not a founding file");
     }
 
     @Test
@@ -272,12 +251,12 @@ class FoundingApartTest {
         Object[] usual = {"--id", "valley", "--out", draft, member("lab")};
 
         assertThat(run("draft", own, member("ward")).ok().text()).contains("with 1 lanes");
-        run("draft", own).refused("the member file of ward is missing");
-        run("draft", own, member("ward"), member("desk")).refused("the agreement has no founder desk");
-        run("draft", usual, member("lab")).refused("two member files of lab");
-        run("draft", usual, member("payer")).refused("nobody can satisfy");
-        run("draft", usual, member("typo")).refused("typo has a role other than");
-        run("draft", usual, draft).refused("is not a member file");
+        run("draft", own).is(Exit.USAGE, "the member file of ward is missing");
+        run("draft", own, member("ward"), member("desk")).is(Exit.USAGE, "the agreement has no founder desk");
+        run("draft", usual, member("lab")).is(Exit.USAGE, "two member files of lab");
+        run("draft", usual, member("payer")).is(Exit.USAGE, "nobody can satisfy");
+        run("draft", usual, member("typo")).is(Exit.USAGE, "typo has a role other than");
+        run("draft", usual, draft).is(Exit.USAGE, "is not a member file");
     }
 
     /** The file after it has gone round until nobody is waited for. */
@@ -324,13 +303,8 @@ class FoundingApartTest {
 
     /** A copy of what a founder has signed so far, as others get it. */
     private Path sent(String id) {
-        try {
-            return Files.writeString(
-                    Files.createTempFile(root, id, ".json"),
-                    read(root.resolve(id).resolve("founding.json")));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Uncheck.get(() -> Files.writeString(
+                Files.createTempFile(root, id, ".json"), read(root.resolve(id).resolve("founding.json"))));
     }
 
     private Consortium consortium(String directory) throws IOException {
@@ -344,11 +318,7 @@ class FoundingApartTest {
     }
 
     private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Uncheck.get(() -> Files.readString(file));
     }
 
     /** Runs {@code countersign consortium}; an array among the words stands for its elements. */
@@ -357,11 +327,6 @@ class FoundingApartTest {
                 .flatMap(word -> word instanceof Object[] several ? Arrays.stream(several) : Stream.of(word))
                 .map(String::valueOf)
                 .toArray(String[]::new);
-        StringWriter said = new StringWriter();
-        int exit = CountersignMain.commandLine()
-                .setOut(new PrintWriter(said))
-                .setErr(new PrintWriter(said))
-                .execute(arguments);
-        return new Said(exit, said.toString());
+        return Said.by(arguments);
     }
 }

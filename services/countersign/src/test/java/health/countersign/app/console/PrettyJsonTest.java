@@ -1,9 +1,9 @@
 package health.countersign.app.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class PrettyJsonTest {
@@ -13,7 +13,7 @@ class PrettyJsonTest {
                 "{\"value\":1.00,\"more\":[1.00065022141624642,140.0 , 2e+3,-0.10],\"name\":\"Zo\\u00eb \\\"ü\\\"\","
                         + "\"none\":null,\"yes\":true}";
 
-        assertThat(PrettyJson.of(json.getBytes(StandardCharsets.UTF_8)))
+        assertThat(PrettyJson.of(json.getBytes(UTF_8)))
                 .contains(
                         "\"value\" : 1.00,", "[ 1.00065022141624642, 140.0, 2e+3, -0.10 ]", "\"Zo\\u00eb \\\"ü\\\"\"");
     }
@@ -22,7 +22,6 @@ class PrettyJsonTest {
     void linesBreakWhereTheyDidWhenVertxPrinted() {
         String json = "{\"a\":[],\"b\":{},\"c\":[{\"d\":[1,\"x\"]},{\"e\":{\"f\":false}}]}";
 
-        assertThat(PrettyJson.of(json.getBytes(StandardCharsets.UTF_8)))
-                .isEqualTo(new JsonObject(json).encodePrettily());
+        assertThat(PrettyJson.of(json.getBytes(UTF_8))).isEqualTo(new JsonObject(json).encodePrettily());
     }
 }

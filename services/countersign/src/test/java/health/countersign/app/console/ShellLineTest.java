@@ -1,8 +1,8 @@
 package health.countersign.app.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class ShellLineTest {
@@ -12,7 +12,7 @@ class ShellLineTest {
 
         Process shell = new ProcessBuilder("sh", "-c", "countersign() { printf '<%s>' \"$@\"; }\n" + line).start();
 
-        assertThat(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        assertThat(new String(shell.getInputStream().readAllBytes(), UTF_8))
                 .isEqualTo("<up><--dir><it's my $HOME/*><><a-b_c.d>");
     }
 }

@@ -60,7 +60,7 @@ class ConsortiumFolderTest {
     @Test
     void everyProgramReadsItsSettings() {
         for (OrganizationFolder organization : folder.organizations()) {
-            MemberSettings member = read(MemberSettings.class, organization.settings(ProgramKind.SERVICE));
+            MemberSettings member = member(organization);
             ValidatorSettings validator = read(ValidatorSettings.class, organization.settings(ProgramKind.VALIDATOR));
             NotificationSettings notification =
                     read(NotificationSettings.class, organization.settings(ProgramKind.NOTIFICATION));
@@ -79,10 +79,7 @@ class ConsortiumFolderTest {
 
         for (OrganizationFolder organization : folder.organizations()) {
             String id = organization.organization().id().value();
-            assertThat(read(MemberSettings.class, organization.settings(ProgramKind.SERVICE))
-                            .auth()
-                            .audience())
-                    .isEqualTo(id);
+            assertThat(member(organization).auth().audience()).isEqualTo(id);
             assertThat(read(NotificationSettings.class, organization.settings(ProgramKind.NOTIFICATION))
                             .auth()
                             .audience())
@@ -106,10 +103,7 @@ class ConsortiumFolderTest {
         folder.writeApart(BACKBONE, ProgramPorts.from(ProgramPorts.USUAL));
 
         OrganizationFolder clinic = folder.organizations().get(1);
-        assertThat(read(MemberSettings.class, clinic.settings(ProgramKind.SERVICE))
-                        .auth()
-                        .audience())
-                .isEqualTo("countersign");
+        assertThat(member(clinic).auth().audience()).isEqualTo("countersign");
         assertThat(audience(LocalTokens.of(files).token(CLINIC, "somebody", Set.of())))
                 .isEqualTo("countersign");
         assertThat(audience(LocalTokens.of(files).tokenAt(INSURER, CLINIC, "somebody", Set.of())))
@@ -156,10 +150,7 @@ class ConsortiumFolderTest {
     }
 
     private AuthSettings auth(int organization) {
-        return read(
-                        MemberSettings.class,
-                        folder.organizations().get(organization).settings(ProgramKind.SERVICE))
-                .auth();
+        return member(folder.organizations().get(organization)).auth();
     }
 
     private static Object audience(String token) {
@@ -172,7 +163,7 @@ class ConsortiumFolderTest {
         Set<Integer> ports = new HashSet<>();
 
         for (OrganizationFolder organization : folder.organizations()) {
-            MemberSettings member = read(MemberSettings.class, organization.settings(ProgramKind.SERVICE));
+            MemberSettings member = member(organization);
             NotificationSettings notification =
                     read(NotificationSettings.class, organization.settings(ProgramKind.NOTIFICATION));
             ValidatorSettings validator = read(ValidatorSettings.class, organization.settings(ProgramKind.VALIDATOR));
@@ -305,11 +296,8 @@ class ConsortiumFolderTest {
         folder.write(views, ProgramPorts.from(ProgramPorts.USUAL));
         PostgresViews.writeScript(folder, script);
 
-        PostgresSettings insurer = read(
-                        MemberSettings.class, folder.organizations().get(4).settings(ProgramKind.SERVICE))
-                .store()
-                .postgres()
-                .orElseThrow();
+        PostgresSettings insurer =
+                member(folder.organizations().get(4)).store().postgres().orElseThrow();
         assertThat(insurer.url()).isEqualTo("jdbc:postgresql://db:5432/insurer");
         assertThat(script)
                 .content()
@@ -318,11 +306,7 @@ class ConsortiumFolderTest {
     }
 
     private List<URI> ledgers(int organization) {
-        return read(
-                        MemberSettings.class,
-                        folder.organizations().get(organization).settings(ProgramKind.SERVICE))
-                .ledger()
-                .apis();
+        return member(folder.organizations().get(organization)).ledger().apis();
     }
 
     private static LedgerAddress address(String host) {
@@ -331,5 +315,9 @@ class ConsortiumFolderTest {
 
     private static <S extends Record> S read(Class<S> type, Path file) {
         return Settings.read(type, Optional.of(file), Map.of());
+    }
+
+    private static MemberSettings member(OrganizationFolder organization) {
+        return read(MemberSettings.class, organization.settings(ProgramKind.SERVICE));
     }
 }

@@ -3,6 +3,7 @@ package health.countersign.app.proof;
 import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.console.Exit;
@@ -23,7 +24,6 @@ import health.countersign.ledger.Transaction;
 import health.countersign.ledger.tendermint.LoneValidator;
 import health.countersign.ledger.tendermint.TransactionProof;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -223,7 +223,7 @@ class AmendedPackTest {
             String text = CanonicalJson.text(batch.tree());
             assertThat(text).contains(pairs[i]);
             byte[] json =
-                    text.replaceFirst(Pattern.quote(pairs[i]), pairs[i + 1]).getBytes(StandardCharsets.UTF_8);
+                    text.replaceFirst(Pattern.quote(pairs[i]), pairs[i + 1]).getBytes(UTF_8);
             Map<String, Object> metadata = new HashMap<>();
             ((Map<?, ?>) StrictJson.read(json, JsonLimits.BODY))
                     .forEach((key, value) -> metadata.put((String) key, value));

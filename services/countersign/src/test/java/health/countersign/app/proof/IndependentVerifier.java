@@ -1,5 +1,6 @@
 package health.countersign.app.proof;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -10,7 +11,6 @@ import java.lang.reflect.Method;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,10 +61,10 @@ public final class IndependentVerifier {
     /** Lets it judge a pack, without a process of its own. */
     Answer judge(Path... arguments) throws ReflectiveOperationException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        PrintStream lines = new PrintStream(out, true, StandardCharsets.UTF_8);
+        PrintStream lines = new PrintStream(out, true, UTF_8);
         String[] paths = Stream.of(arguments).map(Path::toString).toArray(String[]::new);
         int exit = (int) run.invoke(null, paths, lines, new PrintStream(OutputStream.nullOutputStream()));
-        return new Answer(exit, out.toString(StandardCharsets.UTF_8).lines().toList());
+        return new Answer(exit, out.toString(UTF_8).lines().toList());
     }
 
     /** Runs it as its reader would: {@code java Verify.java PACK}. */
@@ -75,7 +75,7 @@ public final class IndependentVerifier {
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String said = new String(process.getInputStream().readAllBytes(), UTF_8);
         return new Answer(process.waitFor(), said.lines().toList());
     }
 }

@@ -1,10 +1,11 @@
 package health.countersign.app.proof;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,14 +72,10 @@ final class PackFiles {
 
     /** Changes the lines of a file. */
     PackFiles edit(String name, Consumer<List<String>> edit) {
-        List<String> lines = new ArrayList<>(
-                new String(files.get(name), StandardCharsets.UTF_8).lines().toList());
+        List<String> lines =
+                new ArrayList<>(new String(files.get(name), UTF_8).lines().toList());
         edit.accept(lines);
-        return putLines(
-                name,
-                lines.stream()
-                        .map(line -> line.getBytes(StandardCharsets.UTF_8))
-                        .toList());
+        return putLines(name, lines.stream().map(line -> line.getBytes(UTF_8)).toList());
     }
 
     /** Gives two files each other's content. */

@@ -2,6 +2,7 @@ package health.countersign.app.proof;
 
 import static health.countersign.ledger.LaptopConsortium.BILLING;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.CountersignMain;
@@ -14,7 +15,6 @@ import health.countersign.ledger.LaptopConsortium;
 import health.countersign.ledger.Transaction;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,6 +191,7 @@ class PackTest {
     }
 
     @Test
+    @Tag("campaign")
     void noFlippedBitIsOverlooked() throws Exception {
         Random random = new Random(11);
         for (int i = 0; i < FLIPS; i++) {
@@ -224,6 +226,7 @@ class PackTest {
     }
 
     @Test
+    @Tag("campaign")
     void theSingleFileRunsAsAScript() throws Exception {
         Path good = village.good().write(directory.resolve("good.zip"));
         Path bad = Tampering.named("too few approvals").forge().apply(village).write(directory.resolve("bad.zip"));
@@ -252,7 +255,7 @@ class PackTest {
                         trusted.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String said = new String(process.getInputStream().readAllBytes(), UTF_8);
 
         assertThat(new Answer(process.waitFor(), said.lines().toList())).isEqualTo(ours(good, trusted));
     }

@@ -1,6 +1,7 @@
 package health.countersign.app.proof;
 
 import static health.countersign.ledger.LaptopConsortium.CLINIC;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.console.Exit;
@@ -13,7 +14,6 @@ import health.countersign.domain.LedgerChain.Validator;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -239,7 +239,7 @@ class ProvenPackTest {
         return files -> files.edit(
                 BLOCKS,
                 lines -> lines.replaceAll(line -> {
-                    Map<String, Object> tree = tree(line.getBytes(StandardCharsets.UTF_8));
+                    Map<String, Object> tree = tree(line.getBytes(UTF_8));
                     edit.accept(tree);
                     return CanonicalJson.text(tree);
                 }));

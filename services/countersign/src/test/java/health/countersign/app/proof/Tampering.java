@@ -4,6 +4,7 @@ import static health.countersign.ledger.LaptopConsortium.BILLING;
 import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Bytes;
@@ -16,7 +17,6 @@ import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.ledger.LaptopConsortium;
 import health.countersign.ledger.Transaction;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -204,6 +204,6 @@ record Tampering(String name, String code, Function<Village, PackFiles> forge) {
                 "consortium.json",
                 CanonicalJson.text(village.laptop.consortium().tree())
                         .replace(own, other)
-                        .getBytes(StandardCharsets.UTF_8));
+                        .getBytes(UTF_8));
     }
 }

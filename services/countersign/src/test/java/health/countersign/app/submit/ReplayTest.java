@@ -1,5 +1,6 @@
 package health.countersign.app.submit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -26,7 +27,6 @@ import health.countersign.member.review.resource.SectionTable;
 import health.countersign.member.review.rule.Facts;
 import health.countersign.processes.Samples;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -130,8 +130,7 @@ class ReplayTest {
     }
 
     private static ChangeId id(CardId card, int number) {
-        return new ChangeId(Digest.of((card + "/" + number).getBytes(StandardCharsets.UTF_8))
-                .hex());
+        return new ChangeId(Digest.of((card + "/" + number).getBytes(UTF_8)).hex());
     }
 
     private static Map<String, RuleBook> books() {

@@ -1,5 +1,6 @@
 package health.countersign.app.submit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.records.FhirFileReader;
@@ -8,7 +9,6 @@ import health.countersign.app.records.SourceEntry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +47,7 @@ final class TestRecords {
     /** The entries of a bundle written as JSON. */
     static List<SourceEntry> of(String json) {
         try (InputStream in =
-                new java.io.ByteArrayInputStream(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8))) {
+                new java.io.ByteArrayInputStream(json.replace('\'', '"').getBytes(UTF_8))) {
             return FhirFileReader.readFile("test.json", in);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

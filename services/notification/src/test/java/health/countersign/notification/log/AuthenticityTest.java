@@ -8,7 +8,6 @@ import health.countersign.domain.Event.AmendmentSigned;
 import health.countersign.domain.Event.BatchSealed;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Seal;
-import health.countersign.domain.Section;
 import health.countersign.ledger.Draft;
 import health.countersign.notification.Cast;
 import health.countersign.notification.Play;
@@ -33,7 +32,7 @@ class AuthenticityTest {
     @Test
     void aNewKeyIsDoubtedUntilItsAmendmentCounts() {
         Play play = new Play(THIRD, 1);
-        Event submitted = play.submitted(play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE));
+        Event submitted = play.submitted(play.medical(0));
         Amendment all = THIRD.amendment();
 
         hear(
@@ -59,7 +58,7 @@ class AuthenticityTest {
 
         for (Cast cast : List.of(FIRST, SECOND, THIRD)) {
             Play play = new Play(cast, 1);
-            Proposal proposal = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
+            Proposal proposal = play.medical(0);
             Fact drafted = sift(Topic.BATCHES, play.drafted(play.draft(0, List.of(proposal))))
                     .facts()
                     .get(0);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event;
 import health.countersign.domain.Proposal;
-import health.countersign.domain.Section;
 import health.countersign.domain.Subject;
 import health.countersign.notification.Cast;
 import health.countersign.notification.Play;
@@ -35,6 +34,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LaneStoryTest {
     private static final Cast CAST = new Cast();
 
+    private final Play play = new Play(CAST, 7);
+    private final Proposal proposal = play.medical(0);
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34})
     void anyInterleavingOfTheTopicsTellsTheSameInTheSameOrder(long seed) {
@@ -53,8 +55,7 @@ class LaneStoryTest {
 
     @Test
     void anOutcomeIsToldAtOnceWithWhatItNeedsAndAnAnswerThatNothingNeedsWhenNoOutcomeCanComeBeforeIt() {
-        Play play = new Play(CAST, 7);
-        Proposal proposal = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
+
         LaneStory story = story();
         Instant now = Instant.ofEpochSecond(100);
         story.offer(Topic.PROPOSALS, List.of(at(100, fact(Topic.PROPOSALS, 0, play.submitted(proposal)))), 1);
@@ -74,8 +75,7 @@ class LaneStoryTest {
 
     @Test
     void nobodyWaitsForABrokerWhoseClockIsAhead() {
-        Play play = new Play(CAST, 7);
-        Proposal proposal = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
+
         LaneStory story = story();
 
         story.offer(Topic.PROPOSALS, List.of(at(3_600, fact(Topic.PROPOSALS, 0, play.submitted(proposal)))), 1);
@@ -86,9 +86,9 @@ class LaneStoryTest {
     @ParameterizedTest
     @CsvSource({"1, true", "3600, false"})
     void aFullBacklogIsToldToFindWhatIsBehindItUnlessItEndsMuchLater(long second, boolean toldFirst) {
-        Play play = new Play(CAST, 7);
-        Proposal unknown = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
-        Event other = play.submitted(play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE));
+
+        Proposal unknown = play.medical(0);
+        Event other = play.submitted(play.medical(0));
         LaneStory story = story();
         story.offer(Topic.OUTCOMES, List.of(fact(Topic.OUTCOMES, 0, expired(unknown))), 1);
         story.offer(
@@ -107,8 +107,7 @@ class LaneStoryTest {
 
     @Test
     void anAnswerWaitsForItsProposal() {
-        Play play = new Play(CAST, 7);
-        Proposal proposal = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
+
         LaneStory story = story();
 
         story.offer(Topic.ANSWERS, List.of(fact(Topic.ANSWERS, 4, play.approved(proposal, Cast.ST_MARY))), 5);
@@ -122,9 +121,9 @@ class LaneStoryTest {
 
     @Test
     void anAnswerToNothingIsGivenUpOnceTheLogIsKnownNotToHoldItsProposal() {
-        Play play = new Play(CAST, 7);
-        Proposal unknown = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
-        Proposal known = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
+
+        Proposal unknown = play.medical(0);
+        Proposal known = play.medical(0);
         LaneStory story = story();
         story.offer(Topic.PROPOSALS, List.of(fact(Topic.PROPOSALS, 0, play.submitted(known))), 1);
         story.offer(
@@ -146,13 +145,12 @@ class LaneStoryTest {
 
     @Test
     void changesThatAreOpenAreRememberedHoweverManyEnd() {
-        Play play = new Play(CAST, 7);
+
         LaneStory story = story(1);
-        List<Proposal> proposals = Stream.generate(() -> play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE))
-                .limit(3)
-                .toList();
+        List<Proposal> proposals =
+                Stream.generate(() -> play.medical(0)).limit(3).toList();
         List<Fact> submitted = new ArrayList<>();
-        proposals.forEach(proposal -> submitted.add(fact(Topic.PROPOSALS, submitted.size(), play.submitted(proposal))));
+        proposals.forEach(each -> submitted.add(fact(Topic.PROPOSALS, submitted.size(), play.submitted(each))));
         story.offer(Topic.PROPOSALS, submitted, 3);
         story.offer(
                 Topic.OUTCOMES,
@@ -169,10 +167,10 @@ class LaneStoryTest {
 
     @Test
     void whatMayHaveEndedBeforeTheReadingBeganIsNotOpen() {
-        Play play = new Play(CAST, 7);
-        Proposal before = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
-        Proposal ended = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
-        Proposal open = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
+
+        Proposal before = play.medical(0);
+        Proposal ended = play.medical(0);
+        Proposal open = play.medical(0);
         LaneStory story = story();
         story.memory().beginInTheMidst();
         story.offer(
@@ -192,8 +190,7 @@ class LaneStoryTest {
 
     @Test
     void aSecondAnswerOfAnOrganizationIsNotTold() {
-        Play play = new Play(CAST, 7);
-        Proposal proposal = play.propose(play.card(0), Section.MEDICAL, Cast.RIVERSIDE);
+
         LaneStory story = story();
         story.offer(Topic.PROPOSALS, List.of(fact(Topic.PROPOSALS, 0, play.submitted(proposal))), 1);
 

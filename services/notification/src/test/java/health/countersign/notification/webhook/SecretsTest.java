@@ -1,5 +1,6 @@
 package health.countersign.notification.webhook;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,7 +8,6 @@ import com.standardwebhooks.Webhook;
 import health.countersign.domain.MalformedException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.security.KeyFactory;
 import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class SecretsTest {
     private static final Instant NOW = Instant.parse("2026-05-03T10:14:00Z");
     private static final String TEXT = "{\"name\":\"Müller\"}";
-    private static final byte[] BODY = TEXT.getBytes(StandardCharsets.UTF_8);
+    private static final byte[] BODY = TEXT.getBytes(UTF_8);
 
     /** What stands before a raw Ed25519 key in X.509. */
     private static final String X509 = "302a300506032b6570032100";
@@ -48,7 +48,7 @@ class SecretsTest {
                 .getBytes();
         Signature verifier = Signature.getInstance("Ed25519");
         verifier.initVerify(KeyFactory.getInstance("Ed25519").generatePublic(new X509EncodedKeySpec(key)));
-        verifier.update(("id." + NOW.getEpochSecond() + "." + TEXT).getBytes(StandardCharsets.UTF_8));
+        verifier.update(("id." + NOW.getEpochSecond() + "." + TEXT).getBytes(UTF_8));
 
         String signature = signatures(secrets, NOW).get(1);
 

@@ -1,7 +1,6 @@
 package health.countersign.validator.stream;
 
 import health.countersign.domain.Consortium;
-import health.countersign.domain.LaneOverlay;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.ledger.Epochs;
@@ -32,17 +31,6 @@ public final class LaneTopology {
     private static final Duration DELETES_KEPT = Duration.ofDays(7);
 
     private LaneTopology() {}
-
-    /** The topology for this consortium, where nothing but the log tells of the ledger. */
-    public static Topology of(Consortium consortium, SignatureVerifier verifier, LanePace pace, LaneBoard board) {
-        return of(
-                consortium,
-                verifier,
-                pace,
-                board,
-                lane -> LaneOverlay.genesis(lane, consortium.lanes().get(lane)),
-                new Epochs(consortium, verifier));
-    }
 
     /**
      * The topology for this consortium.

@@ -33,11 +33,9 @@ class BatchInFlightTest {
     @Test
     void enoughSealsAssembleOnceAndNothingIsDraftedBeforeTheLedgerSpoke() {
         Proposal keys = lane.opened();
-        Proposal one = lane.submitMedical(List.of(touch(lane.card, "a", null)), List.of(keys.id()));
-        lane.endorse(one);
+        lane.endorse(lane.submitFirst("a", keys));
         BatchDrafted drafted = lane.drafted();
-        Proposal two = lane.submitMedical(List.of(touch(lane.card, "b", null)), List.of(keys.id()));
-        lane.endorse(two);
+        Proposal two = lane.endorse(lane.submitFirst("b", keys));
 
         TransactionAssembled assembled = lane.assembled(drafted);
         lane.reopen();
@@ -50,8 +48,7 @@ class BatchInFlightTest {
 
     @Test
     void whatWasSaidOfTheBatchInFlightIsSaidAgainByteForByte() {
-        Proposal opening = lane.submit(lane.members.opening(lane.card, Lane.LATER));
-        lane.endorse(opening);
+        lane.endorse(lane.submitOpening());
         BatchDrafted drafted = lane.drafted();
 
         assertThat(lane.book.repeat().said()).containsExactly(drafted);
@@ -66,7 +63,7 @@ class BatchInFlightTest {
 
     @Test
     void aSealThatDoesNotVerifyIsNotCounted() {
-        lane.submit(lane.members.opening(lane.card, Lane.LATER));
+        lane.submitOpening();
         Proposal opening = lane.members.opening(lane.card, Lane.LATER);
         lane.submit(opening);
         lane.endorse(opening);
@@ -86,8 +83,8 @@ class BatchInFlightTest {
     @Test
     void whatOnlyALosingBatchHeldGoesBackToWait() {
         Proposal keys = lane.opened();
-        Proposal one = lane.submitMedical(List.of(touch(lane.card, "a", null)), List.of(keys.id()));
-        Proposal two = lane.submitMedical(List.of(touch(lane.card, "b", null)), List.of(keys.id()));
+        Proposal one = lane.submitFirst("a", keys);
+        Proposal two = lane.submitFirst("b", keys);
         lane.endorse(one);
         lane.endorse(two);
         BatchDrafted drafted = lane.drafted();
@@ -119,8 +116,8 @@ class BatchInFlightTest {
     @Test
     void objectionsThatMakeSealsImpossibleRejectWhatTheyNameAndTheRestGoesOn() {
         Proposal keys = lane.opened();
-        Proposal one = lane.submitMedical(List.of(touch(lane.card, "a", null)), List.of(keys.id()));
-        Proposal two = lane.submitMedical(List.of(touch(lane.card, "b", null)), List.of(keys.id()));
+        Proposal one = lane.submitFirst("a", keys);
+        Proposal two = lane.submitFirst("b", keys);
         lane.endorse(one);
         lane.endorse(two);
         BatchDrafted drafted = lane.drafted();
@@ -134,8 +131,8 @@ class BatchInFlightTest {
         BatchDrafted next = lane.drafted();
 
         assertThat(lane.said(ProposalRejected.class))
-                .containsExactly(new ProposalRejected(
-                        Lane.subject(one),
+                .containsExactly(Lane.rejected(
+                        one,
                         new Rejection.Unsealable(
                                 BatchCondition.CARD,
                                 List.of(CLINIC, SOUTH, INSURER).stream()
@@ -150,23 +147,20 @@ class BatchInFlightTest {
         Proposal keys = lane.opened();
         lane.refuse(keys, CLINIC);
         lane.refuse(keys, CLINIC);
-        Proposal one = lane.submitMedical(List.of(touch(lane.card, "a", null)), List.of(keys.id()));
-        lane.endorse(one);
+        Proposal one = lane.endorse(lane.submitFirst("a", keys));
         BatchDrafted drafted = lane.drafted();
         lane.refuse(one, BILLING);
 
         assertThat(lane.members.batch(drafted).late()).containsExactly(lane.members.refuse(CLINIC, keys));
         lane.commit(drafted);
-        Proposal two = lane.submitMedical(List.of(touch(lane.card, "b", null)), List.of(keys.id()));
-        lane.endorse(two);
+        lane.endorse(lane.submitFirst("b", keys));
 
         assertThat(lane.members.batch(lane.drafted()).late()).containsExactly(lane.members.refuse(BILLING, one));
     }
 
     @Test
     void aSealThatTheLedgerRefusesIsLeftOutAndTheOthersAreEnough() {
-        Proposal opening = lane.submit(lane.members.opening(lane.card, Lane.LATER));
-        lane.endorse(opening);
+        lane.endorse(lane.submitOpening());
         BatchDrafted drafted = lane.drafted();
         TransactionAssembled first = lane.assembled(drafted);
         lane.seal(drafted, BILLING);
@@ -181,8 +175,7 @@ class BatchInFlightTest {
 
     @Test
     void aSealThatTheLedgerRefusedIsNotTakenAgain() {
-        Proposal opening = lane.submit(lane.members.opening(lane.card, Lane.LATER));
-        lane.endorse(opening);
+        lane.endorse(lane.submitOpening());
         BatchDrafted drafted = lane.drafted();
         TransactionAssembled first = lane.assembled(drafted);
         lane.hear(new TransactionRefused(drafted.batch(), first.id(), "InvalidSignature"));
@@ -202,9 +195,9 @@ class BatchInFlightTest {
                 new LedgerPosition(0, 2, "cd".repeat(32), 2), unheard.header().commitment(), List.of(unheard.id())));
         lane.submit(unheard);
 
-        Proposal late = lane.submitMedical(List.of(touch(lane.card, "z", null)), List.of());
+        Proposal late = lane.submitFirst("z");
 
         assertThat(lane.said(ProposalRejected.class))
-                .containsExactly(new ProposalRejected(Lane.subject(late), new Rejection.Stale(unheard.id())));
+                .containsExactly(Lane.rejected(late, new Rejection.Stale(unheard.id())));
     }
 }

@@ -5,6 +5,7 @@ import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Amendment;
@@ -41,7 +42,6 @@ import health.countersign.ledger.LaptopEpoch;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.TransactionVerdict;
 import health.countersign.ledger.Verifier;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -343,7 +343,7 @@ class EpochBookTest {
     }
 
     private static Transaction transaction(TransactionAssembled assembled) {
-        return Transaction.of(assembled.transaction().getBytes(StandardCharsets.UTF_8));
+        return Transaction.of(assembled.transaction().getBytes(UTF_8));
     }
 
     private Map<ChangeId, Rejection> rejections() {

@@ -11,12 +11,14 @@ import health.countersign.domain.Event;
 import health.countersign.domain.Event.BatchCommitted;
 import health.countersign.domain.Event.BatchDrafted;
 import health.countersign.domain.Event.BatchSealed;
+import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.domain.LaneOverlay;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.Rejection;
 import health.countersign.domain.Section;
 import health.countersign.domain.Subject;
 import health.countersign.domain.Touch;
@@ -26,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A lane's book with members who speak to it; time passes by a second with each answer. */
 final class Lane {
@@ -81,6 +84,18 @@ final class Lane {
         return proposal;
     }
 
+    /** Submits the opening of the card. */
+    Proposal submitOpening() {
+        return submit(members.opening(card, LATER));
+    }
+
+    /** Submits the first version of a medical entry. */
+    Proposal submitFirst(String name, Proposal... needs) {
+        return submitMedical(
+                List.of(Members.touch(card, name, null)),
+                Stream.of(needs).map(Proposal::id).toList());
+    }
+
     Proposal submitMedical(List<Touch> touches, List<ChangeId> requires) {
         return submit(members.proposal(Members.NORTH, card, Section.MEDICAL, touches, requires, LATER));
     }
@@ -91,8 +106,9 @@ final class Lane {
         }
     }
 
-    void endorse(Proposal proposal) {
+    Proposal endorse(Proposal proposal) {
         approve(proposal, Members.SOUTH, Members.INSURER);
+        return proposal;
     }
 
     void refuse(Proposal proposal, OrganizationId... by) {
@@ -166,7 +182,7 @@ final class Lane {
         return said.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    static Subject subject(Proposal proposal) {
-        return Subject.of(proposal);
+    static ProposalRejected rejected(Proposal proposal, Rejection rejection) {
+        return new ProposalRejected(Subject.of(proposal), rejection);
     }
 }

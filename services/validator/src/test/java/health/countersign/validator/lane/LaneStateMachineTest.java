@@ -23,6 +23,7 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Section;
+import health.countersign.domain.Subject;
 import health.countersign.domain.Touch;
 import health.countersign.validator.Members;
 import java.util.List;
@@ -33,7 +34,7 @@ class LaneStateMachineTest {
 
     @Test
     void aQuorumEndorsesAndABatchCarriesEveryAnswer() {
-        Proposal opening = lane.submit(lane.members.opening(lane.card, Lane.LATER));
+        Proposal opening = lane.submitOpening();
         lane.approve(opening, SOUTH);
         assertThat(lane.said).isEmpty();
 
@@ -43,7 +44,7 @@ class LaneStateMachineTest {
 
         assertThat(lane.said(ProposalEndorsed.class))
                 .containsExactly(new ProposalEndorsed(
-                        Lane.subject(opening),
+                        Subject.of(opening),
                         List.of(SOUTH, INSURER).stream().sorted().toList()));
         assertThat(lane.members.batch(drafted).changes().get(0).approvals()).hasSize(2);
         assertThat(lane.members.batch(drafted).changes().get(0).refusals()).hasSize(1);
@@ -72,32 +73,28 @@ class LaneStateMachineTest {
         lane.approve(lonely, INSURER);
 
         assertThat(lane.said)
-                .containsExactly(new ProposalRejected(
-                        Lane.subject(lonely), new Rejection.Unsealable(BatchCondition.QUORUM, List.of())));
+                .containsExactly(Lane.rejected(lonely, new Rejection.Unsealable(BatchCondition.QUORUM, List.of())));
     }
 
     @Test
     void refusalsThatBreakTheQuorumAreFinal() {
-        Proposal opening = lane.submit(lane.members.opening(lane.card, Lane.LATER));
+        Proposal opening = lane.submitOpening();
 
         lane.refuse(opening, SOUTH, CLINIC);
         lane.endorse(opening);
 
-        assertThat(lane.said)
-                .containsOnly(
-                        new ProposalRejected(Lane.subject(opening), new Rejection.Refused(List.of(CLINIC, SOUTH))));
+        assertThat(lane.said).containsOnly(Lane.rejected(opening, new Rejection.Refused(List.of(CLINIC, SOUTH))));
     }
 
     @Test
     void anAuthorTakesItsProposalBackAsLongAsTheQuorumIsNotComplete() {
-        Proposal opening = lane.submit(lane.members.opening(lane.card, Lane.LATER));
+        Proposal opening = lane.submitOpening();
         lane.approve(opening, SOUTH);
 
         lane.refuse(opening, NORTH);
         lane.approve(opening, INSURER);
 
-        assertThat(lane.said)
-                .containsExactly(new ProposalRejected(Lane.subject(opening), new Rejection.Refused(List.of(NORTH))));
+        assertThat(lane.said).containsExactly(Lane.rejected(opening, new Rejection.Refused(List.of(NORTH))));
     }
 
     @Test
@@ -107,14 +104,12 @@ class LaneStateMachineTest {
 
         lane.submit(opening);
 
-        assertThat(lane.said)
-                .containsExactly(new ProposalRejected(Lane.subject(opening), new Rejection.Refused(List.of(NORTH))));
+        assertThat(lane.said).containsExactly(Lane.rejected(opening, new Rejection.Refused(List.of(NORTH))));
     }
 
     @Test
     void whatHasItsQuorumCannotBeTakenBack() {
-        Proposal opening = lane.submit(lane.members.opening(lane.card, Lane.LATER));
-        lane.endorse(opening);
+        Proposal opening = lane.endorse(lane.submitOpening());
 
         lane.refuse(opening, NORTH);
 
@@ -133,15 +128,14 @@ class LaneStateMachineTest {
         lane.hear(
                 new ApprovalGiven(lane.members.approve(INSURER, opening)), new LogTime(Lane.START.plusSeconds(12), 52));
 
-        assertThat(lane.said).containsExactly(new ProposalExpired(Lane.subject(opening), Lane.START.plusSeconds(10)));
+        assertThat(lane.said).containsExactly(new ProposalExpired(Subject.of(opening), Lane.START.plusSeconds(10)));
     }
 
     @Test
     void aChangeThatWaitsForItsRequirementGoesIntoTheSameBatchAfterIt() {
-        Proposal opening = lane.submit(lane.members.opening(lane.card, Lane.LATER));
-        Proposal keys = lane.submitMedical(List.of(touch(lane.card, "keys|medical", null)), List.of(opening.id()));
-        Proposal entry = lane.submitMedical(List.of(touch(lane.card, "Observation/1", null)), List.of(keys.id()));
-        lane.endorse(entry);
+        Proposal opening = lane.submitOpening();
+        Proposal keys = lane.submitFirst("keys|medical", opening);
+        Proposal entry = lane.endorse(lane.submitFirst("Observation/1", keys));
         lane.endorse(keys);
         assertThat(lane.maybeDrafted()).isEmpty();
 
@@ -152,8 +146,8 @@ class LaneStateMachineTest {
 
     @Test
     void aBatchHasNoMoreChangesThanItMay() {
-        Proposal opening = lane.submit(lane.members.opening(lane.card, Lane.LATER));
-        Proposal keys = lane.submitMedical(List.of(touch(lane.card, "keys|medical", null)), List.of(opening.id()));
+        Proposal opening = lane.submitOpening();
+        Proposal keys = lane.submitFirst("keys|medical", opening);
         lane.endorse(opening);
         lane.endorse(keys);
 
@@ -167,8 +161,8 @@ class LaneStateMachineTest {
     @Test
     void theFirstCompleteQuorumWinsAndTheOtherIsStaleOnceTheWinnerCommits() {
         lane.opened();
-        Proposal one = lane.submitMedical(List.of(touch(lane.card, "paid|1", null)), List.of());
-        Proposal two = lane.submitMedical(List.of(touch(lane.card, "paid|1", null)), List.of());
+        Proposal one = lane.submitFirst("paid|1");
+        Proposal two = lane.submitFirst("paid|1");
         lane.approve(one, SOUTH);
         lane.endorse(two);
         lane.approve(one, INSURER);
@@ -178,7 +172,7 @@ class LaneStateMachineTest {
         lane.commit(drafted);
 
         assertThat(lane.said(ProposalRejected.class))
-                .containsExactly(new ProposalRejected(Lane.subject(one), new Rejection.Stale(two.id())));
+                .containsExactly(Lane.rejected(one, new Rejection.Stale(two.id())));
         assertThat(lane.maybeDrafted()).isEmpty();
     }
 
@@ -188,10 +182,8 @@ class LaneStateMachineTest {
         Proposal keys = lane.opened();
         Touch entry = touch(lane.card, "Encounter/1", null);
         Proposal needed = lane.submitMedical(List.of(entry), List.of(keys.id()));
-        Proposal between =
-                lane.submitMedical(List.of(touch(lane.card, "Condition/1", null)), List.of(keys.id(), needed.id()));
-        Proposal first = lane.submitMedical(List.of(entry), List.of(keys.id(), between.id()));
-        lane.endorse(first);
+        Proposal between = lane.submitFirst("Condition/1", keys, needed);
+        Proposal first = lane.endorse(lane.submitMedical(List.of(entry), List.of(keys.id(), between.id())));
         lane.endorse(needed);
 
         BatchDrafted drafted = lane.drafted();
@@ -199,15 +191,15 @@ class LaneStateMachineTest {
 
         assertThat(lane.changes(drafted)).containsExactly(needed.id());
         assertThat(lane.said(ProposalRejected.class))
-                .containsExactly(new ProposalRejected(Lane.subject(first), new Rejection.Stale(needed.id())));
+                .containsExactly(Lane.rejected(first, new Rejection.Stale(needed.id())));
     }
 
     @Test
     void theParkedChangeGoesOnWhenTheWinnerFails() {
         lane.opened();
-        Proposal requirement = lane.submitMedical(List.of(touch(lane.card, "Encounter/1", null)), List.of());
-        Proposal one = lane.submitMedical(List.of(touch(lane.card, "paid|1", null)), List.of(requirement.id()));
-        Proposal two = lane.submitMedical(List.of(touch(lane.card, "paid|1", null)), List.of());
+        Proposal requirement = lane.submitFirst("Encounter/1");
+        Proposal one = lane.submitFirst("paid|1", requirement);
+        Proposal two = lane.submitFirst("paid|1");
         lane.endorse(one);
         lane.endorse(two);
         assertThat(lane.maybeDrafted()).isEmpty();
@@ -226,10 +218,10 @@ class LaneStateMachineTest {
     void aProposalOnAnOldBaseIsStaleAtOnce() {
         Proposal keys = lane.opened();
 
-        Proposal late = lane.submitMedical(List.of(touch(lane.card, "keys|medical", null)), List.of());
+        Proposal late = lane.submitFirst("keys|medical");
 
         assertThat(lane.said(ProposalRejected.class))
-                .containsExactly(new ProposalRejected(Lane.subject(late), new Rejection.Stale(keys.id())));
+                .containsExactly(Lane.rejected(late, new Rejection.Stale(keys.id())));
     }
 
     @Test
@@ -255,13 +247,12 @@ class LaneStateMachineTest {
         lane.submit(wrong);
 
         assertThat(lane.said)
-                .containsExactly(new ProposalRejected(
-                        Lane.subject(wrong), new Rejection.Unsealable(BatchCondition.AUTHOR, List.of())));
+                .containsExactly(Lane.rejected(wrong, new Rejection.Unsealable(BatchCondition.AUTHOR, List.of())));
     }
 
     @Test
     void forgedAnswersAndSecondThoughtsCountForNothing() {
-        Proposal opening = lane.submit(lane.members.opening(lane.card, Lane.LATER));
+        Proposal opening = lane.submitOpening();
         var approval = lane.members.approve(SOUTH, opening);
 
         lane.answer(new Approval(opening.id(), INSURER, approval.basis(), List.of(), approval.signature()));

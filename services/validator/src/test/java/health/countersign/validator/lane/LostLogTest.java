@@ -65,14 +65,13 @@ class LostLogTest {
     void whatStandsOnAnOldVersionIsStaleThoughTheLogNeverToldOfTheNewOne() {
         lane.commitUnheard(opening, keys, entry);
         Proposal next = medical(touch(lane.card, "Observation/1", entry.id()), keys.id());
-        Proposal late = lane.submit(medical(touch(lane.card, "Observation/1", entry.id()), keys.id()));
-        lane.endorse(late);
+        Proposal late = lane.endorse(lane.submit(medical(touch(lane.card, "Observation/1", entry.id()), keys.id())));
         lane.commitUnheard(next);
 
         assertThat(lane.maybeDrafted()).isEmpty();
 
         assertThat(lane.said(ProposalRejected.class))
-                .containsExactly(new ProposalRejected(Lane.subject(late), new Rejection.Stale(next.id())));
+                .containsExactly(Lane.rejected(late, new Rejection.Stale(next.id())));
     }
 
     @Test
@@ -84,8 +83,7 @@ class LostLogTest {
 
         lane.reopen();
         lane.maybeDrafted();
-        Proposal next = lane.submit(keys);
-        lane.endorse(next);
+        Proposal next = lane.endorse(lane.submit(keys));
 
         assertThat(lane.changes(lane.drafted())).containsExactly(next.id());
     }
@@ -93,16 +91,14 @@ class LostLogTest {
     @Test
     void whatNeedsAProposalOfALostLogSaysSoAndCanBeGivenUp() {
         lane.commitUnheard(opening, keys);
-        Proposal next = lane.submit(medical(touch(lane.card, "Observation/1", entry.id()), keys.id()));
-        lane.endorse(next);
+        Proposal next = lane.endorse(lane.submit(medical(touch(lane.card, "Observation/1", entry.id()), keys.id())));
         assertThat(lane.maybeDrafted()).isEmpty();
 
         assertThat(lane.book.stuck())
                 .containsExactlyEntriesOf(
                         Map.of(next.id(), "change " + entry.id() + ", which is neither committed nor proposed"));
         assertThat(lane.book.giveUp(next.id()).said())
-                .containsExactly(
-                        new ProposalRejected(Lane.subject(next), new Rejection.RequirementRejected(entry.id())));
+                .containsExactly(Lane.rejected(next, new Rejection.RequirementRejected(entry.id())));
         assertThat(lane.book.stuck()).isEmpty();
         assertThat(lane.book.waiting()).isZero();
     }

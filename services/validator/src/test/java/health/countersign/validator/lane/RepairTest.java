@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A changelog that lacks some transactions and has later ones, as brokers leave it that lost their last seconds. */
+@Tag("campaign")
 class RepairTest {
     private static final int STEPS = new Life().steps().size();
 

@@ -1,5 +1,6 @@
 package health.countersign.validator.stream;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Bytes;
@@ -27,7 +28,6 @@ import health.countersign.platform.log.Topic;
 import health.countersign.platform.settings.Settings;
 import health.countersign.validator.Members;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +59,7 @@ class LaneTopologyTest {
     void start() {
         LanePace pace = Settings.of(LanePace.class, Map.of("min-interval", "5s", "idle-tick", "2m"));
         driver = new TopologyTestDriver(
-                LaneTopology.of(members.consortium(), Members.ED25519, pace, new LaneBoard(metrics)),
+                members.topology(pace, new LaneBoard(metrics)),
                 Settings.of(StreamsSettings.class, Map.of("directory", directory.toString()))
                         .properties(KafkaSettings.at("127.0.0.1:1")),
                 START);
@@ -99,7 +99,7 @@ class LaneTopologyTest {
 
     @Test
     void whatIsNoEventGoesToTheDeadLettersWithItsReason() {
-        pipe(Topic.PROPOSALS, "{\"v\":1}".getBytes(StandardCharsets.UTF_8));
+        pipe(Topic.PROPOSALS, "{\"v\":1}".getBytes(UTF_8));
         Proposal opening = members.opening(card, START.plusSeconds(600));
         tell(
                 Topic.PROPOSALS,
@@ -112,7 +112,7 @@ class LaneTopologyTest {
 
         assertThat(output(Topic.DEAD_LETTERS).readRecordsToList())
                 .extracting(letter ->
-                        new String(letter.headers().lastHeader("reason").value(), StandardCharsets.UTF_8))
+                        new String(letter.headers().lastHeader("reason").value(), UTF_8))
                 .containsExactly("record-malformed", "author-signature");
     }
 
@@ -161,7 +161,7 @@ class LaneTopologyTest {
 
         assertThat(output(Topic.DEAD_LETTERS).readRecordsToList())
                 .extracting(letter ->
-                        new String(letter.headers().lastHeader("reason").value(), StandardCharsets.UTF_8))
+                        new String(letter.headers().lastHeader("reason").value(), UTF_8))
                 .containsExactly("event-misplaced", "event-misplaced");
         assertThat(read(Topic.OUTCOMES)).isEmpty();
     }
@@ -177,7 +177,7 @@ class LaneTopologyTest {
 
         assertThat(output(Topic.DEAD_LETTERS).readRecordsToList())
                 .extracting(letter ->
-                        new String(letter.headers().lastHeader("reason").value(), StandardCharsets.UTF_8))
+                        new String(letter.headers().lastHeader("reason").value(), UTF_8))
                 .containsExactly("event-misplaced");
         assertThat(read(Topic.BATCHES)).singleElement().isInstanceOf(TransactionAssembled.class);
     }

@@ -1,6 +1,9 @@
 package health.countersign.validator.writer;
 
+import static health.countersign.processes.Eventually.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import health.countersign.domain.Batch;
 import health.countersign.domain.BatchPosition;
@@ -20,15 +23,12 @@ import health.countersign.validator.Gate;
 import health.countersign.validator.Members;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,8 +67,7 @@ class SendingTest {
                         new Verifier(members.consortium(), Members.ED25519), new LaneSnapshot(kept, 0, genesis)));
         follower = LaneFollower.start(
                 vertx, ledger, List.of(new LaneFollower.Lane(genesis, Optional.of(genesis), lane::committed)), OFTEN);
-        TransactionAssembled assembled =
-                new TransactionAssembled(position(), tx.id(), new String(tx.bytes(), StandardCharsets.UTF_8));
+        TransactionAssembled assembled = new TransactionAssembled(position(), tx.id(), new String(tx.bytes(), UTF_8));
         sending = new Sending(vertx, ledger, lane, assembled, tx, InstantSource.system());
     }
 
@@ -97,7 +96,7 @@ class SendingTest {
         gate.mode(Gate.Mode.SHUT);
 
         Future<Optional<LedgerRefused>> done = sending.done();
-        Awaitility.await().until(() -> gate.turnedAway() > 0);
+        await().until(() -> gate.turnedAway() > 0);
         gate.mode(Gate.Mode.OPEN);
 
         assertThat(await(done)).isEmpty();
@@ -132,9 +131,5 @@ class SendingTest {
                 List.of(members.approve(Members.SOUTH, opening), members.approve(Members.INSURER, opening)),
                 List.of());
         return new Batch(members.document().version(), 0, 1, genesis, 1, List.of(change), List.of());
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
 }

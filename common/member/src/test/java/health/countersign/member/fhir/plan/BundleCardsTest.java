@@ -1,5 +1,6 @@
 package health.countersign.member.fhir.plan;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,13 +13,12 @@ import health.countersign.member.fhir.plan.BundleCards.Item;
 import health.countersign.member.fhir.plan.ResourceWriteReader.Sent;
 import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.store.entry.Resources;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -38,7 +38,9 @@ public class BundleCardsTest {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private Village village;
+
     private CardId ida;
 
     @BeforeAll
@@ -47,18 +49,13 @@ public class BundleCardsTest {
         ida = card("ida", "'identifier':[{'system':'urn:mrn','value':'4811'}],'name':[{'text':'Ida'}]");
     }
 
-    @AfterAll
-    void close() {
-        village.close();
-    }
-
     /** A card that hospital-a opens with this Patient. */
     private CardId card(String id, String fields) {
         return village.openCard("hospital-a", Village.entry("Patient", id, fields.replace('\'', '"')));
     }
 
     private BundleCards cards(String... resources) {
-        return village.house("hospital-a").database().read(session -> cards(new Resources(session), items(resources)));
+        return village.house("hospital-a").read(session -> cards(new Resources(session), items(resources)));
     }
 
     public static BundleCards cards(Resources resources, Map<Integer, Item> items) {
@@ -69,7 +66,7 @@ public class BundleCardsTest {
     public static Map<Integer, Item> items(String... resources) {
         Map<Integer, Item> items = new TreeMap<>();
         for (String resource : resources) {
-            byte[] body = resource.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+            byte[] body = resource.replace('\'', '"').getBytes(UTF_8);
             JsonNode tree = FhirJson.read(body);
             Sent sent = new Sent(tree.path("resourceType").asText(), tree, Bytes.of(body));
             items.put(items.size(), new Item(sent, tree.path("id").asText()));

@@ -1,5 +1,6 @@
 package health.countersign.member.fhir.plan;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,13 +15,10 @@ import health.countersign.member.fhir.Feed;
 import health.countersign.member.fhir.plan.BundleRequest.Sender;
 import health.countersign.member.store.entry.ResourceIndex;
 import health.countersign.member.store.entry.Resources;
-import health.countersign.member.submit.Submission;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Systems send their records again and again: each entry stands once, in its latest version. */
+@Tag("campaign")
 public class FeedTest extends Exports {
     @ParameterizedTest
     @EnumSource
@@ -145,22 +144,7 @@ public class FeedTest extends Exports {
     })
     void theFirstRunAfterAnUpgradeSendsNothingTwice(String author, String id, Naming naming) {
         CardId card = CardId.random();
-        Submission patient = Village.change(card, earlier(MONDAY.get(0), "w1"));
-        feed.write(
-                A,
-                new Submission(
-                        card,
-                        Optional.of(Parties.ALL),
-                        patient.section(),
-                        "",
-                        patient.entries(),
-                        patient.resources(),
-                        Set.of(),
-                        List.of(),
-                        Map.of(),
-                        Set.of(),
-                        patient.deadline(),
-                        Optional.empty()));
+        feed.write(A, Village.opening(card, Parties.ALL, earlier(MONDAY.get(0), "w1")));
         feed.write(A, Village.change(card, earlier(MONDAY.get(1), "e1")));
         String source =
                 id.startsWith("k1-") ? "\"meta\":{\"source\":\"export.ndjson#Observation/k1\"},\"code\"" : "\"code\"";
@@ -173,8 +157,7 @@ public class FeedTest extends Exports {
     private static Content.Entry earlier(String resource, String id) {
         JsonNode tree = Feed.tree(resource);
         String stored = resource.replace("\"" + tree.path("id").asText() + "\"", "\"" + id + "\"");
-        return new Content.Entry(
-                tree.path("resourceType").asText(), id, Bytes.of(stored.getBytes(StandardCharsets.UTF_8)));
+        return new Content.Entry(tree.path("resourceType").asText(), id, Bytes.of(stored.getBytes(UTF_8)));
     }
 
     @Test

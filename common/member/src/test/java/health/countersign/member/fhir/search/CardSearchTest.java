@@ -3,7 +3,6 @@ package health.countersign.member.fhir.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
-import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.Village;
 import health.countersign.member.content.Content;
@@ -20,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +34,9 @@ class CardSearchTest {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private Village village;
+
     private String patient;
 
     /** Nine findings: of two kinds, some at the same time, some without one; and somebody else's. */
@@ -47,7 +48,6 @@ class CardSearchTest {
         add(card, 6, 9);
         add(village.openCard(), 1, 3);
         patient = village.house("hospital-a")
-                .database()
                 .read(session ->
                         new Resources(session).ofCard(card, "Patient").get(0).name());
     }
@@ -56,9 +56,7 @@ class CardSearchTest {
         Content.Entry[] findings = IntStream.rangeClosed(first, last)
                 .mapToObj(CardSearchTest::finding)
                 .toArray(Content.Entry[]::new);
-        ProposalSubmitted change = village.house("hospital-a").sign(Village.change(card, findings));
-        village.deliver(change);
-        village.commit(change);
+        village.agree("hospital-a", Village.change(card, findings));
     }
 
     private static Content.Entry finding(int number) {
@@ -66,11 +64,6 @@ class CardSearchTest {
         return Village.entry(OBSERVATION, "f" + number, """
                 "status":"final","code":{"coding":[{"system":"http://loinc.org","code":"%s"}]},
                 "subject":{"reference":"Patient/p1"}%s""".formatted(number % 3 == 0 ? "8302" : "8302-2", time));
-    }
-
-    @AfterAll
-    void close() {
-        village.close();
     }
 
     @ParameterizedTest
@@ -124,7 +117,7 @@ class CardSearchTest {
     private Found find(Map<String, String> parameters) {
         SearchQuery query = new SearchQuery.Reader(OBSERVATION, false).read(parameters.entrySet());
         Caller caller = new Caller(new OrganizationId("hospital-a"), Set.of("cards:read"), "tester");
-        return village.house("hospital-a").database().read(session -> {
+        return village.house("hospital-a").read(session -> {
             Resources resources = new Resources(session);
             ReadAccess access = ReadAccess.of(resources, caller, Permission.SEARCH);
             return new ResourceSearch(resources, access, Horizon.ALL, "https://records.example.org/fhir").find(query);

@@ -10,6 +10,7 @@ import health.countersign.domain.Event.ProposalExpired;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Subject;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
 import health.countersign.member.Village.House;
 import health.countersign.member.fhir.FhirReadApi;
@@ -20,47 +21,35 @@ import health.countersign.member.store.entry.Resources;
 import health.countersign.member.store.proposal.Proposals;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.StreamSupport;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What is not shown is never told as "none". */
-class GapsTest {
+class GapsTest extends InVillage {
     private static final String BASE = "https://records.example.org/fhir";
     private static final String A = "hospital-a";
     private static final String B = "hospital-b";
 
-    @TempDir
-    Path directory;
-
-    private Village village;
     private CardId card;
 
     @BeforeEach
     void open() throws Exception {
-        village = new Village(directory);
-        card = village.openCard();
-    }
 
-    @AfterEach
-    void close() {
-        village.close();
+        card = village.openCard();
     }
 
     private <T> T read(String organization, boolean behind, Function<FhirReader, T> reading) {
         House house = village.house(organization);
         Caller caller = new Caller(new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty());
         Horizon horizon = new Horizon(house.self()::reads, behind, false, id -> id);
-        return house.database()
-                .read(session -> reading.apply(FhirReadApi.reader(session, caller, Permission.SEARCH, horizon, BASE)));
+        return house.read(
+                session -> reading.apply(FhirReadApi.reader(session, caller, Permission.SEARCH, horizon, BASE)));
     }
 
     private JsonNode search(String organization, String type, Map<String, String> parameters) {
@@ -74,7 +63,6 @@ class GapsTest {
 
     private String name(String organization, String type) {
         return village.house(organization)
-                .database()
                 .read(session ->
                         new Resources(session).ofCard(card, type).get(0).name());
     }

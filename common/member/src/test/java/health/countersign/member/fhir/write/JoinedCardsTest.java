@@ -7,6 +7,7 @@ import health.countersign.domain.Answer;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.InVillage;
 import health.countersign.member.Village;
 import health.countersign.member.content.Content;
 import health.countersign.member.fhir.FhirReadApi;
@@ -21,46 +22,32 @@ import health.countersign.member.store.entry.JoinedCards;
 import health.countersign.member.store.entry.Resource;
 import health.countersign.member.store.entry.ResourceIndex;
 import health.countersign.member.store.entry.Resources;
-import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
-import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Two hospitals register somebody at once; their two cards are read as one as soon as both say that they are. */
-class JoinedCardsTest {
+class JoinedCardsTest extends InVillage {
     private static final String ADA = "\"identifier\":[{\"system\":\"urn:ssn\",\"value\":\"7\"}],"
             + "\"name\":[{\"family\":\"Muster\",\"given\":[\"%s\"]}],\"birthDate\":\"1980-02-03\"";
 
-    @TempDir
-    Path directory;
-
-    private Village village;
     private CardId first;
     private CardId second;
 
     @BeforeEach
     void register() throws Exception {
-        village = new Village(directory);
+
         first = village.openCard("hospital-a", Village.entry("Patient", "a1", ADA.formatted("Ada")));
         second = village.openCard("hospital-b", Village.entry("Patient", "b1", ADA.formatted("Ada")));
         observe("hospital-a", first, "a1");
         observe("hospital-b", second, "b1");
-    }
-
-    @AfterEach
-    void close() {
-        village.close();
     }
 
     private void observe(String organization, CardId card, String patient) {
@@ -71,7 +58,7 @@ class JoinedCardsTest {
     }
 
     private <T> T read(String organization, Function<Session, T> reading) {
-        return village.house(organization).database().read(reading);
+        return village.house(organization).read(reading);
     }
 
     private List<Link> links(String organization) {
@@ -150,24 +137,8 @@ class JoinedCardsTest {
         Link link = links("hospital-b").get(0);
         join();
         Content.Entry without = Village.entry("Patient", link.entry().id(), "\"active\":false");
-        Submission change = Village.change(link.card(), without);
-        Map<String, Optional<ChangeId>> bases = new HashMap<>();
-        bases.put("Patient/" + link.entry().id(), Optional.of(version(link)));
-        Map<String, Answer> answers = village.write(
-                "hospital-a",
-                new Submission(
-                        change.card(),
-                        change.opens(),
-                        change.section(),
-                        change.reason(),
-                        change.entries(),
-                        change.resources(),
-                        change.facts(),
-                        change.citations(),
-                        bases,
-                        change.requires(),
-                        change.deadline(),
-                        Optional.empty()));
+        Map<String, Optional<ChangeId>> bases = Map.of(without.name(), Optional.of(version(link)));
+        Map<String, Answer> answers = village.write("hospital-a", Village.change(link.card(), bases, without));
 
         assertThat(answers).allSatisfy((who, answer) -> assertThat(answer).isInstanceOf(Answer.Approval.class));
         assertThat(joined("clinic")).containsExactly(first);

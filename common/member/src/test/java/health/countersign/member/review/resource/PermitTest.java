@@ -1,5 +1,6 @@
 package health.countersign.member.review.resource;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -7,7 +8,6 @@ import health.countersign.domain.Amendment;
 import health.countersign.domain.Form;
 import health.countersign.ledger.LaptopConsortium;
 import health.countersign.member.keys.Agreement;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +53,7 @@ class PermitTest {
     void soIsAnyOtherConsent(String usual, String other) {
         String text = consent("").toString().replace(usual, other);
 
-        assertThat(Permit.of(FhirJson.read(text.getBytes(StandardCharsets.UTF_8)), AMENDED))
-                .isEmpty();
+        assertThat(Permit.of(FhirJson.read(text.getBytes(UTF_8)), AMENDED)).isEmpty();
     }
 
     @ParameterizedTest
@@ -76,6 +75,6 @@ class PermitTest {
         String text = "{'status':'active','provision':{%s'type':'permit','actor':[{'reference':{'identifier':"
                 + "{'system':'%s','value':'clinic'}}}]}}";
         return FhirJson.read(
-                text.formatted(more, MemberReference.SYSTEM).replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+                text.formatted(more, MemberReference.SYSTEM).replace('\'', '"').getBytes(UTF_8));
     }
 }

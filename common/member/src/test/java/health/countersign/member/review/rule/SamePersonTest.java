@@ -1,10 +1,10 @@
 package health.countersign.member.review.rule;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.member.review.resource.FhirJson;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -132,6 +132,6 @@ class SamePersonTest {
 
     private static JsonNode patient(String id, String fields) {
         String json = "{'resourceType':'Patient','id':'" + id + "'" + (fields.isEmpty() ? "" : "," + fields) + "}";
-        return FhirJson.read(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+        return FhirJson.read(json.replace('\'', '"').getBytes(UTF_8));
     }
 }

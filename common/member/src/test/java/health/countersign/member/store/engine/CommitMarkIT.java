@@ -1,13 +1,12 @@
 package health.countersign.member.store.engine;
 
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import health.countersign.member.PostgresViews;
 import health.countersign.member.store.CutWire;
 import health.countersign.member.store.Database;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 
 /** A COMMIT that gets no answer: unknown is neither done nor failed, and the writer finds out which it was. */
 class CommitMarkIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /** The end of a transaction takes two seconds if it holds such a name, and fails if it holds the other. */
     private static final String SLOW_COMMIT = """
@@ -66,7 +64,7 @@ class CommitMarkIT {
     @Test
     void whatTheServerCommittedIsAcknowledgedThoughItsAnswerWasLost() throws Exception {
         CompletableFuture<Integer> work = put("slow");
-        await().atMost(PATIENCE).until(() -> activity("query = 'COMMIT' AND wait_event = 'PgSleep'") == 1);
+        until(() -> activity("query = 'COMMIT' AND wait_event = 'PgSleep'") == 1);
 
         wire.cut();
 
@@ -77,7 +75,7 @@ class CommitMarkIT {
     @Test
     void whatWaitsBehindACommitThatNobodyKnowsOfFailsInTime() throws Exception {
         CompletableFuture<Integer> unknown = put("slow and cut off");
-        await().atMost(PATIENCE).until(() -> activity("query = 'COMMIT' AND wait_event = 'PgSleep'") == 1);
+        until(() -> activity("query = 'COMMIT' AND wait_event = 'PgSleep'") == 1);
         wire.refuse(true);
         wire.cut();
         try {
@@ -98,12 +96,12 @@ class CommitMarkIT {
             put(session, "cut");
             return session.list("SELECT pg_sleep(2)", row -> 1).size();
         });
-        await().atMost(PATIENCE).until(() -> activity("query LIKE 'SELECT pg_sleep%' AND state = 'active'") == 1);
+        until(() -> activity("query LIKE 'SELECT pg_sleep%' AND state = 'active'") == 1);
 
         wire.cut();
 
         assertThatThrownBy(work::get).hasCauseInstanceOf(StoreException.class);
-        await().atMost(PATIENCE).until(() -> activity("query LIKE 'SELECT pg_sleep%' AND state = 'active'") == 0);
+        until(() -> activity("query LIKE 'SELECT pg_sleep%' AND state = 'active'") == 0);
         assertThat(there("cut")).isFalse();
     }
 

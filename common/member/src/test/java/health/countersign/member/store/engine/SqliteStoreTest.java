@@ -7,6 +7,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChainAudit;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.Stores;
 import health.countersign.member.keys.PrivateFiles;
 import health.countersign.member.store.Database;
 import health.countersign.member.store.StoreContract;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,19 +49,13 @@ class SqliteStoreTest extends StoreContract {
     /** The README of the program says that the directory may be deleted. */
     @Override
     protected void deleteView() throws Exception {
-        try (var files = Files.list(file().getParent())) {
-            for (Path each : files.toList()) {
-                Files.delete(each);
-            }
-        }
+        PathUtils.cleanDirectory(file().getParent());
     }
 
     @Test
     void whatWasReadStaysRecorded() throws Exception {
-        write(session -> {
-            new Reads(session).add(new Reading(1, new OrganizationId("clinic"), "a", CardId.random(), "card"));
-            return null;
-        });
+        run(session ->
+                new Reads(session).add(new Reading(1, new OrganizationId("clinic"), "a", CardId.random(), "card")));
 
         assertThatThrownBy(() -> write(session -> session.update("DELETE FROM read_records")))
                 .hasCauseInstanceOf(StoreException.class);
@@ -74,10 +70,9 @@ class SqliteStoreTest extends StoreContract {
         "DELETE FROM read_records WHERE number = 1, 0"
     })
     void aRowThatWasChangedOrTakenAwayIsFound(String change, int whole) throws Exception {
-        write(session -> {
+        run(session -> {
             Reading reading = new Reading(1, new OrganizationId("clinic"), "a", CardId.random(), "card");
             new Reads(session).add(Collections.nCopies(5, reading));
-            return null;
         });
         SQLiteDataSource source = new SQLiteDataSource();
         source.setUrl("jdbc:sqlite:" + settings().sqlite().orElseThrow().reads());
@@ -163,11 +158,7 @@ class SqliteStoreTest extends StoreContract {
         }
 
         try (Database opened = Database.open(StoreSettings.sqlite(released, Durability.PROCESS))) {
-            opened.write(session -> {
-                        new Repeats(session).add(change, Duration.ofDays(1));
-                        return null;
-                    })
-                    .get();
+            Stores.run(opened, session -> new Repeats(session).add(change, Duration.ofDays(1)));
 
             assertThat(opened.<List<Ended>>read(session -> new Repeats(session).ended()))
                     .extracting(Ended::change)
@@ -177,7 +168,7 @@ class SqliteStoreTest extends StoreContract {
 
     @Test
     void copiesOfAServiceThatStartTogetherMakeTheTablesOnce() throws Exception {
-        StoreSettings empty = StoreSettings.sqlite(directory.resolve("new").resolve("view.db"), Durability.PROCESS);
+        StoreSettings empty = Stores.in(directory.resolve("new"));
         ExecutorService together = Executors.newFixedThreadPool(COPIES);
 
         List<Future<Database>> opening = together.invokeAll(Collections.nCopies(COPIES, () -> Database.open(empty)));

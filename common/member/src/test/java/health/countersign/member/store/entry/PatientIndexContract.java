@@ -1,5 +1,6 @@
 package health.countersign.member.store.entry;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Bytes;
@@ -10,7 +11,6 @@ import health.countersign.member.content.Content;
 import health.countersign.member.store.ReadsContract;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.proposal.Proposals;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -23,11 +23,10 @@ public abstract class PatientIndexContract extends ReadsContract {
     void aCardIsFoundByTheNumbersOfEveryPatientOnIt() throws Exception {
         String known = "{'system':'urn:a','value':'7'},{'value':'7|8'},{'system':'urn:long','value':'"
                 + "9".repeat(9_000) + "\\u0000'}";
-        write(session -> {
+        run(session -> {
             patient(session, 1, CARD, "p1", known);
             patient(session, 2, CARD, "b77", "{'system':'urn:b','value':'1'}");
             patient(session, 3, OTHER, "p1", "{'system':'urn:b','value':'7'},{'system':'urn:b'},7");
-            return null;
         });
 
         assertThat(found(PatientKey.ofIdentifier("urn:a", "7"))).containsExactly(CARD);
@@ -44,12 +43,11 @@ public abstract class PatientIndexContract extends ReadsContract {
 
     @Test
     void aNumberThatWasCorrectedOrRefusedFindsNobody() throws Exception {
-        write(session -> {
+        run(session -> {
             patient(session, 1, CARD, "p1", "{'value':'wrong'}");
             new Entries(session).commit(CARD, new Entries(session).of(change(1)).get(0));
             new Proposals(session).committed(change(1));
             patient(session, 2, CARD, "p1", "{'value':'right'}");
-            return null;
         });
         assertThat(found(PatientKey.ofIdentifier("wrong"))).containsExactly(CARD);
         assertThat(found(PatientKey.ofIdentifier("right"))).as("proposed").containsExactly(CARD);
@@ -126,7 +124,7 @@ public abstract class PatientIndexContract extends ReadsContract {
                 change,
                 change(change).hex(),
                 card.value());
-        byte[] bytes = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = body.replace('\'', '"').getBytes(UTF_8);
         new Entries(session)
                 .add(
                         change(change),

@@ -1,5 +1,6 @@
 package health.countersign.member.store.entry;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Bytes;
@@ -14,7 +15,6 @@ import health.countersign.fhir.search.SearchTable;
 import health.countersign.member.content.Content;
 import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.entry.Resource.Version;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -52,8 +52,7 @@ public abstract class ResourceContract extends PatientIndexContract {
                             change(number),
                             card,
                             Section.MEDICAL,
-                            List.of(new Content.Entry(
-                                    "Condition", id, Bytes.of(body.getBytes(StandardCharsets.UTF_8)))));
+                            List.of(new Content.Entry("Condition", id, Bytes.of(body.getBytes(UTF_8)))));
             Entries.Stored stored = new Entries(session).of(change(number)).get(0);
             new Entries(session).commit(card, stored);
             return stored;
@@ -67,14 +66,13 @@ public abstract class ResourceContract extends PatientIndexContract {
     @Test
     void anIdMeansTheEntryThatThisOrganizationGaveItFirst() throws Exception {
         String uuid = "7d3e1c9a-0b1c-4a4e-9d53-0123456789ab";
-        write(session -> {
+        run(session -> {
             new Given(1, SECOND, "1", OTHER, 5, "others").put(session);
             new Given(2, SECOND, "2", SELF, 9, "later").put(session);
             new Given(3, CARD, "2", SELF, 8, "first").put(session);
             new Given(4, SECOND, "3", SELF, 9, "first").put(session);
             new Given(5, CARD, "3", SELF, 10, "later").put(session);
             new Given(6, CARD, uuid, OTHER, 10, "uuid").put(session);
-            return null;
         });
 
         assertThat(find("1")).isEmpty();
@@ -94,15 +92,9 @@ public abstract class ResourceContract extends PatientIndexContract {
 
     @Test
     void aCorrectionKeepsTheIdAndIsFoundByWhatItSays() throws Exception {
-        write(session -> {
-            new Given(1, CARD, "1", SELF, 5, "wrong").put(session);
-            return null;
-        });
+        run(session -> new Given(1, CARD, "1", SELF, 5, "wrong").put(session));
         Resource before = find("1").orElseThrow();
-        write(session -> {
-            new Given(2, CARD, "1", OTHER, 6, "right").put(session);
-            return null;
-        });
+        run(session -> new Given(2, CARD, "1", OTHER, 6, "right").put(session));
 
         assertThat(listed("wrong")).isEmpty();
         assertThat(listed("right")).hasSize(1).first().isEqualTo(find("1").orElseThrow());
@@ -139,12 +131,11 @@ public abstract class ResourceContract extends PatientIndexContract {
 
     @Test
     void whatAnEarlierVersionListedIsPutUnderTheKeysOfItsCard() throws Exception {
-        write(session -> {
+        run(session -> {
             new Given(1, CARD, "1", SELF, 5, "same").put(session);
             new Given(2, SECOND, "2", SELF, 5, "same").put(session);
             session.update("DELETE FROM resource_keys");
             session.update("UPDATE resources SET on_card = 0, edition = 0, everywhere = NULL");
-            return null;
         });
         boolean before = database.read(session -> new Resources(session).hasKeys(CARD, "Condition"));
 
@@ -164,10 +155,7 @@ public abstract class ResourceContract extends PatientIndexContract {
 
     @Test
     void whatAnEarlierVersionListedIsFoundByParametersThatItDidNotKnow() throws Exception {
-        write(session -> {
-            new Given(1, CARD, "1", SELF, 5, "same").put(session);
-            return null;
-        });
+        run(session -> new Given(1, CARD, "1", SELF, 5, "same").put(session));
         Resource listed = find("1").orElseThrow();
         write(session -> session.update("UPDATE resources SET search = '', edition = 0")
                 + session.update("DELETE FROM resource_keys"));
@@ -185,12 +173,11 @@ public abstract class ResourceContract extends PatientIndexContract {
     @Test
     void everyOrganizationsServerAnswersOneNameOfEachEntry() throws Exception {
         String uuid = "7d3e1c9a-0b1c-4a4e-9d53-0123456789ab";
-        write(session -> {
+        run(session -> {
             new Given(1, CARD, "own", SELF, 5, "a").put(session);
             new Given(2, CARD, "theirs", OTHER, 5, "b").put(session);
             new Given(3, CARD, uuid, OTHER, 5, "c").put(session);
             new Given(4, CARD, "own", SELF, 6, "corrected").put(session);
-            return null;
         });
 
         for (String id : List.of("own", "theirs", uuid)) {
@@ -202,13 +189,12 @@ public abstract class ResourceContract extends PatientIndexContract {
 
     @Test
     void whatACardHoldsIsReadInTheOrderOfDatesFromAnyPlace() throws Exception {
-        write(session -> {
+        run(session -> {
             for (int n = 1; n <= 5; n++) {
                 new Given(n, CARD, "c" + n, SELF, n, "n" + n).put(session);
             }
             new Given(6, SECOND, "other", SELF, 6, "n6").put(session);
             new Given(7, CARD, "c2", SELF, 7, "corrected").put(session);
-            return null;
         });
 
         assertThat(sorted(true, Optional.empty())).containsExactly("c2", "c5", "c4");

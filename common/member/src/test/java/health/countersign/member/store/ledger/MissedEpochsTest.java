@@ -3,17 +3,16 @@ package health.countersign.member.store.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.LedgerPosition;
+import health.countersign.member.Stores;
 import health.countersign.member.store.Database;
-import health.countersign.member.store.engine.Durability;
 import health.countersign.member.store.engine.Session;
-import health.countersign.member.store.engine.StoreSettings;
 import health.countersign.member.store.ledger.Changes.StoredViolation;
 import health.countersign.member.store.ledger.Lanes.Head;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,21 +24,17 @@ class MissedEpochsTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private Database database;
 
     @BeforeEach
     void goOnBlindly() throws Exception {
-        database = Database.open(StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS));
+        database = Database.open(Stores.in(directory));
         write(session -> {
             new Lanes(session).begin(0, new Head(GENESIS, 0, 0));
             new Changes(session).addTransaction(at(1), List.of());
             List.of("metadata", "metadata", "fulfillment").forEach(code -> fault(session, code));
         });
-    }
-
-    @AfterEach
-    void close() {
-        database.close();
     }
 
     @Test
@@ -71,11 +66,7 @@ class MissedEpochsTest {
     }
 
     private void write(Consumer<Session> work) {
-        database.write(session -> {
-                    work.accept(session);
-                    return null;
-                })
-                .join();
+        Stores.run(database, work);
     }
 
     private static LedgerPosition at(long seq) {

@@ -21,49 +21,42 @@ import health.countersign.domain.Section;
 import health.countersign.domain.Signature;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.Stores;
 import health.countersign.member.store.Database;
-import health.countersign.member.store.engine.Durability;
 import health.countersign.member.store.engine.Session;
-import health.countersign.member.store.engine.StoreSettings;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AnswersTest {
     private final Proposal proposal = proposal();
+
+    @AutoClose
     private Database database;
 
     @BeforeEach
     void open(@TempDir Path directory) throws Exception {
-        database = Database.open(StoreSettings.sqlite(directory.resolve("view.db"), Durability.PROCESS));
-    }
-
-    @AfterEach
-    void close() {
-        database.close();
+        database = Database.open(Stores.in(directory));
     }
 
     @Test
     void answersAreKeptWhetherOrNotTheirProposalCameFirst() throws Exception {
         Refusal early = refusal("clinic", 1);
         Refusal late = refusal("insurer", 2);
-        write(session -> {
+        Stores.run(database, session -> {
             new Answers(session).add(early, Instant.EPOCH);
             new Answers(session).add(refusal("clinic", 3), Instant.EPOCH);
-            return null;
         });
 
-        write(session -> add(session));
-        write(session -> {
+        Stores.run(database, this::add);
+        Stores.run(database, session -> {
             new Answers(session).add(late, Instant.EPOCH);
             new Answers(session).add(refusal("clinic", 4), Instant.EPOCH);
-            return null;
         });
 
         assertThat(database.<List<Answer>>read(session -> new Answers(session).of(proposal.id())))
@@ -73,10 +66,10 @@ class AnswersTest {
     @Test
     void nobodyAnswersTwice() throws Exception {
         Refusal first = refusal("clinic", 1);
-        write(session -> add(session));
-        write(session -> answer(session, first));
+        Stores.run(database, session -> add(session));
+        Stores.run(database, session -> new Answers(session).addOwn(first));
 
-        assertThatThrownBy(() -> write(session -> answer(session, refusal("clinic", 2))))
+        assertThatThrownBy(() -> Stores.run(database, session -> new Answers(session).addOwn(refusal("clinic", 2))))
                 .hasCauseInstanceOf(IllegalStateException.class);
 
         assertThat(database.<Optional<Answer>>read(session -> new Answers(session).own(proposal.id())))
@@ -116,7 +109,7 @@ class AnswersTest {
         return Signature.of(bytes);
     }
 
-    private Void add(Session session) {
+    private void add(Session session) {
         new Proposals(session)
                 .add(
                         proposal,
@@ -124,15 +117,5 @@ class AnswersTest {
                         ContentState.CLOSED,
                         Optional.of(Instant.EPOCH),
                         Optional.empty());
-        return null;
-    }
-
-    private static Void answer(Session session, Answer answer) {
-        new Answers(session).addOwn(answer);
-        return null;
-    }
-
-    private <T> T write(Function<Session, T> work) throws Exception {
-        return database.write(work).get();
     }
 }

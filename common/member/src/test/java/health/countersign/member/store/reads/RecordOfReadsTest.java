@@ -7,6 +7,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 import health.countersign.domain.CardId;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.Stores;
 import health.countersign.member.Village;
 import health.countersign.member.store.Database;
 import health.countersign.member.store.engine.Durability;
@@ -124,11 +125,7 @@ class RecordOfReadsTest {
 
     private static void open(StoreSettings settings, Consumer<Session> work) throws Exception {
         try (Database database = Database.open(settings)) {
-            database.write(session -> {
-                        work.accept(session);
-                        return null;
-                    })
-                    .join();
+            Stores.run(database, session -> work.accept(session));
         }
     }
 }

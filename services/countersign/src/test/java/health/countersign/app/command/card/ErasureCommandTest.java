@@ -2,8 +2,8 @@ package health.countersign.app.command.card;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.CountersignMain;
 import health.countersign.app.command.PlayedService;
+import health.countersign.app.command.Said;
 import health.countersign.app.console.Exit;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ErasureReceipt;
@@ -14,11 +14,8 @@ import health.countersign.member.keys.KeyDirectory;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,11 +31,12 @@ class ErasureCommandTest {
     @TempDir
     private static Path root;
 
+    @AutoClose
     private static PlayedService service;
 
     @BeforeAll
     static void found() throws IOException {
-        says(Exit.OK, "consortium", "init", root.resolve("data").toString());
+        Said.at(root, "consortium init @data").ok();
         service = new PlayedService(ConsortiumFile.read(root.resolve("data/consortium.json"), Ed25519.preferred()));
     }
 
@@ -46,11 +44,6 @@ class ErasureCommandTest {
     void forget() {
         service.heard.clear();
         service.instead.put(ANSWER, "{}");
-    }
-
-    @AfterAll
-    static void close() {
-        service.close();
     }
 
     @Test
@@ -164,22 +157,7 @@ class ErasureCommandTest {
     }
 
     private static String erasure(int exit, String command) {
-        String line = "erasure %s --as clinic --url http://127.0.0.1:%d --dir".formatted(command, service.port());
-        return says(
-                exit,
-                Stream.concat(
-                                Stream.of(line.split(" ")),
-                                Stream.of(root.resolve("data").toString()))
-                        .toArray(String[]::new));
-    }
-
-    private static String says(int exit, String... words) {
-        StringWriter said = new StringWriter();
-        int actual = CountersignMain.commandLine()
-                .setOut(new PrintWriter(said))
-                .setErr(new PrintWriter(said))
-                .execute(words);
-        assertThat(actual).as(said.toString()).isEqualTo(exit);
-        return said.toString();
+        String line = "erasure %s --as clinic --url http://127.0.0.1:%d --dir @data".formatted(command, service.port());
+        return Said.at(root, line).is(exit).text();
     }
 }
