@@ -57,7 +57,8 @@
     <java.lint>-Xlint:all,-processing,-serial,-classfile,-path</java.lint>
     <!-- No test JVM lives long: what the second compiler gains comes later than it costs. -->
     <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
-    <!-- JVMs for a module's integration tests; two where others wait for the module. -->
+    <!-- JVMs for a module's unit tests, and for its integration tests; more where all else waits for the module. -->
+    <test.forks>1</test.forks>
     <it.forks>1</it.forks>
     <!-- The integration tests of every build; the profile "campaigns" has all. -->
     <it.names>**/MemberIT, **/EventsIT</it.names>
@@ -809,6 +810,7 @@
           <version>3.5.4</version>
           <configuration>
             <excludedGroups>${tests.excluded}</excludedGroups>
+            <forkCount>${test.forks}</forkCount>
             <properties>
               <configurationParameters>${junit.parameters}</configurationParameters>
             </properties>
@@ -994,10 +996,6 @@
         <artifactId>maven-enforcer-plugin</artifactId>
       </plugin>
       <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-checkstyle-plugin</artifactId>
       </plugin>
@@ -1038,7 +1036,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Error Prone and all tests, as CI runs them. -->
+      <!-- The formatter's check, Error Prone and all tests, as CI runs them. -->
       <id>campaigns</id>
       <activation>
         <property>
@@ -1052,6 +1050,14 @@
         <!-- As a plugin of javac, Error Prone would be loaded and warmed up anew for each folder of sources. -->
         <maven.compiler.compilerId>javac-with-errorprone</maven.compiler.compilerId>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Fuzz tests search for more inputs. -->

@@ -14,6 +14,7 @@
   <name>Countersign: what every organization runs</name>
 
   <properties>
+    <test.forks>2</test.forks>
     <!-- They run in infra/integration: whoever needs this module does not wait for them. -->
     <skipITs>true</skipITs>
     <!-- JVMs for the tests: little else is left to do while this module is built. -->

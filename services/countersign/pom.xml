@@ -14,6 +14,7 @@
   <name>Countersign: the program</name>
 
   <properties>
+    <test.forks>2</test.forks>
     <!-- JVMs for the tests: nothing else is left to do while this module is built. -->
     <forkCount>2</forkCount>
   </properties>
