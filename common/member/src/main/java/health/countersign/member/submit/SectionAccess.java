@@ -20,11 +20,15 @@ import health.countersign.member.store.engine.Session;
 import health.countersign.member.store.ledger.CardReaders;
 import health.countersign.member.store.ledger.Changes;
 import health.countersign.member.store.ledger.SectionKeyTable;
+import health.countersign.member.store.proposal.ProposalState;
 import health.countersign.member.store.proposal.Proposals;
 import health.countersign.member.store.proposal.StoredProposal;
 import health.countersign.member.store.proposal.Touches;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -58,7 +62,7 @@ record SectionAccess(Session session, Epoch epoch, KeyWrapper author, CardId car
                 .latest(
                         card,
                         TouchKey.structural(card, TouchKey.keys(section)),
-                        open -> mayBring(open, section, parties));
+                        open -> mayBring(open, section, parties) && !isDoomed(open));
         Optional<SectionKeys> keys = latest.flatMap(change -> new SectionKeyTable(session).of(card, section, change))
                 .map(SectionKeyTable.SectionKeyRow::keys);
         Optional<ChangeId> standing =
@@ -124,5 +128,27 @@ record SectionAccess(Session session, Epoch epoch, KeyWrapper author, CardId car
                                     wraps.add(author.wrap(card, section, index, Wrap.Purpose.INDEX, reader))));
         }
         return wraps;
+    }
+
+    /** Whether an open proposal needs, directly or through others, one that has failed: it will end, and its keys too. */
+    private boolean isDoomed(ChangeId open) {
+        Proposals proposals = new Proposals(session);
+        Set<ChangeId> seen = new HashSet<>();
+        Deque<ChangeId> needs = new ArrayDeque<>(header(open).needs());
+        while (!needs.isEmpty()) {
+            ChangeId need = needs.remove();
+            if (seen.add(need)
+                    && proposals
+                            .state(need)
+                            .filter(state -> state != ProposalState.COMMITTED)
+                            .isPresent()) {
+                StoredProposal stored = proposals.find(need).orElseThrow();
+                if (stored.isGone()) {
+                    return true;
+                }
+                needs.addAll(stored.header().needs());
+            }
+        }
+        return false;
     }
 }

@@ -1,6 +1,7 @@
 package health.countersign.member.answer;
 
 import static health.countersign.member.Village.change;
+import static health.countersign.member.Village.entry;
 import static health.countersign.member.Village.observation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -109,6 +110,31 @@ class OpenAtAnEpochTest extends InVillage {
         assertThat(again.proposal().header().content().key())
                 .isEqualTo(winner.proposal().header().content().key());
         assertThat(village.deliver(again).values()).allMatch(Answer.Approval.class::isInstance);
+    }
+
+    /** Each would otherwise be proposed again on top of the other, and end with it, for ever. */
+    @Test
+    void whatIsProposedAgainDoesNotTakeTheKeyOfAChangeThatEndsWithIt() throws IOException {
+        ProposalSubmitted visit = hospital.sign(change(card, entry("Encounter", "e1", "\"status\":\"finished\"")));
+        renew("hospital-a");
+        ProposalSubmitted finding = hospital.sign(
+                change(card, entry("Observation", "o1", "\"encounter\":{\"reference\":\"Encounter/e1\"}")));
+
+        ProposalSubmitted visitAgain =
+                reject(visit, new Rejection.ConsortiumChanged(3)).orElseThrow();
+        ProposalSubmitted findingAgain = reject(
+                        finding,
+                        new Rejection.RequirementRejected(visit.proposal().id()))
+                .orElseThrow();
+
+        assertThat(visitAgain.proposal().header().needs())
+                .doesNotContain(finding.proposal().id());
+        assertThat(findingAgain.proposal().header().needs())
+                .contains(visitAgain.proposal().id());
+        assertThat(List.of(visitAgain, findingAgain))
+                .allSatisfy(again -> assertThat(village.deliver(again).values())
+                        .hasSize(4)
+                        .allMatch(Answer.Approval.class::isInstance));
     }
 
     private ProposalSubmitted propose() {
