@@ -21,18 +21,8 @@ import java.util.stream.Stream;
 import org.apache.commons.io.function.IOSupplier;
 
 /** The directory of a consortium at one founder, with the private keys of nobody else. */
-public final class Home {
+public record Home(Path directory, Ed25519 ed25519) {
     private static final String MEMBER = ".member.json";
-
-    private final Path directory;
-    private final Ed25519 ed25519;
-    private final ConsortiumFounding layout;
-
-    public Home(Path directory, Ed25519 ed25519) {
-        this.directory = directory;
-        this.ed25519 = ed25519;
-        this.layout = new ConsortiumFounding(directory, ed25519);
-    }
 
     /**
      * Makes the founder's keys, and gives the member file with their public halves. Called again it keeps the keys, so
@@ -43,7 +33,7 @@ public final class Home {
      */
     public Path prepare(Founder founder, URI service, Path offline, IOSupplier<Object> tokenKeys) throws IOException {
         Optional<Organization> before = own().map(MemberFile::organization);
-        if (Files.exists(layout.file())) {
+        if (Files.exists(layout().file())) {
             throw new FoundingException(directory + " has a consortium already: choose another directory");
         }
         if (founder.name().isBlank()) {
@@ -54,7 +44,7 @@ public final class Home {
             throw new FoundingException(
                     directory + " has other keys already: each organization needs a directory of its own");
         }
-        KeyDirectory keys = layout.keys(founder.id());
+        KeyDirectory keys = layout().keys(founder.id());
         Organization.Keys open = before.isPresent() ? before.get().keys() : generate(keys, offline);
         Path file = directory.resolve(founder.id() + MEMBER);
         MemberFile.signed(
@@ -119,7 +109,7 @@ public final class Home {
     /** Adds all that this founder can sign by now, and keeps the result in {@link #founding}. */
     public FoundingFile sign(FoundingFile file) throws IOException {
         requireNamedIn(file);
-        if (Files.exists(layout.file())) {
+        if (Files.exists(layout().file())) {
             throw new FoundingException(directory + " has a consortium already: there is nothing more to sign");
         }
         OrganizationId self = self().organization().id();
@@ -130,7 +120,7 @@ public final class Home {
                 .map(file::and)
                 .orElse(file);
         FoundingFile signed = new FoundingFile(
-                all.members(), all.draft().signedBy(self, layout.keys(self).read()));
+                all.members(), all.draft().signedBy(self, layout().keys(self).read()));
         signed.write(founding(), ed25519);
         return signed;
     }
@@ -149,15 +139,15 @@ public final class Home {
             throw new FoundingException("not everybody has signed: " + who);
         });
         Founded founded = file.draft().founded();
-        if (Files.exists(layout.file())
-                && !ConsortiumFile.read(layout.file(), ed25519).equals(founded.consortium())) {
+        if (Files.exists(layout().file())
+                && !ConsortiumFile.read(layout().file(), ed25519).equals(founded.consortium())) {
             throw new FoundingException(directory + " has another consortium already: choose another directory");
         }
         requireMemberFile();
         Files.createDirectories(directory);
         file.write(founding(), ed25519);
-        layout.writeGenesis(founded.genesis());
-        ConsortiumFile.write(layout.file(), founded.consortium());
+        layout().writeGenesis(founded.genesis());
+        ConsortiumFile.write(layout().file(), founded.consortium());
         return file;
     }
 
@@ -166,5 +156,9 @@ public final class Home {
         requireMemberFile();
         return own().orElseThrow(() -> new FoundingException(
                 "%s has no organization's keys: 'consortium prepare' makes them".formatted(directory)));
+    }
+
+    private ConsortiumFounding layout() {
+        return new ConsortiumFounding(directory, ed25519);
     }
 }

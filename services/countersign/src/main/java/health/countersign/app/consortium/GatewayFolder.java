@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What an organization's folder has for its gateway: settings, the journal and its key, and a key for tokens. */
-public final class GatewayFolder {
+public record GatewayFolder(ConsortiumFiles files, OrganizationId organization) {
     /** HL7's registered port. */
     public static final int MLLP_PORT = 2575;
 
@@ -31,18 +31,8 @@ public final class GatewayFolder {
             .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
             .build();
 
-    private final ConsortiumFiles files;
-    private final OrganizationId organization;
-    private final Path folder;
-
-    public GatewayFolder(ConsortiumFiles files, OrganizationId organization) {
-        this.files = files;
-        this.organization = organization;
-        this.folder = files.organization(organization);
-    }
-
     public Path settings() {
-        return folder.resolve("gateway.yaml");
+        return folder().resolve("gateway.yaml");
     }
 
     /**
@@ -53,10 +43,10 @@ public final class GatewayFolder {
      */
     public Path add(Optional<URI> address) throws IOException {
         Path file = Stream.of("medical.yaml", "billing.yaml", "insurance.yaml")
-                .map(folder::resolve)
+                .map(folder()::resolve)
                 .filter(Files::exists)
                 .findFirst()
-                .orElseThrow(() -> CommandFailure.usage("there are no settings of a service in " + folder));
+                .orElseThrow(() -> CommandFailure.usage("there are no settings of a service in " + folder()));
         ObjectNode service = (ObjectNode) YAML.readTree(file.toFile());
         ObjectNode issuers = service.withObject("/auth/issuers");
         String issuer = organization + "-gateway";
@@ -69,8 +59,8 @@ public final class GatewayFolder {
                 service.at("/auth/audience").asText(),
                 issuer,
                 "gateway/tokens.key");
-        LocalIssuer.at(folder.resolve("gateway/tokens.key"), issuer, WallClock.system())
-                .publish(folder.resolve(keySet));
+        LocalIssuer.at(folder().resolve("gateway/tokens.key"), issuer, WallClock.system())
+                .publish(folder().resolve(keySet));
         issuers.properties().stream()
                 .filter(known -> !known.getKey().matches(".*-(service|gateway)"))
                 .forEach(people -> gateway.withObject("/auth/issuers").set(people.getKey(), people.getValue()));
@@ -102,7 +92,7 @@ public final class GatewayFolder {
     }
 
     private ObjectNode tree(URI service, boolean bills, String audience, String issuer, String key) throws IOException {
-        RandomSecret.in(folder.resolve("gateway/journal.key"));
+        RandomSecret.in(folder().resolve("gateway/journal.key"));
         ObjectNode tree = YAML.createObjectNode()
                 .put("organization", organization.value())
                 .put("service", service.toString());
@@ -119,5 +109,9 @@ public final class GatewayFolder {
                 .put("audience", audience);
         outbound.putObject("local").put("issuer", issuer).put("key", key);
         return tree;
+    }
+
+    private Path folder() {
+        return files.organization(organization);
     }
 }

@@ -31,23 +31,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The routes by which the organization's people and programs send, find, correct and erase messages. */
-public final class MessagesApi {
+public record MessagesApi(OrganizationId self, Journal journal, Intake intake, OwnService service) {
     private static final String READ = "cards:read";
     private static final String WRITE = "cards:write";
     private static final int PAGE = 100;
     private static final Set<State> NEED_SOMEBODY = Set.of(State.WAITING, State.REFUSED, State.REJECTED);
-
-    private final OrganizationId self;
-    private final Journal journal;
-    private final Intake intake;
-    private final MessageReports reports;
-
-    public MessagesApi(OrganizationId self, Journal journal, Intake intake, OwnService service) {
-        this.self = self;
-        this.journal = journal;
-        this.intake = intake;
-        this.reports = new MessageReports(journal, service);
-    }
 
     /** After the handler that checks tokens. */
     public void mount(Router router) {
@@ -94,7 +82,8 @@ public final class MessagesApi {
         String same = name.map(text -> "&number=" + URLEncoder.encode(text, UTF_8))
                 .or(() -> states.map(text -> "&state=" + text))
                 .orElse("");
-        return found.compose(messages -> reports.of(messages)
+        return found.compose(messages -> reports()
+                .of(messages)
                 .map(body -> messages.size() < PAGE
                         ? json(200, body)
                         : json(200, body)
@@ -114,7 +103,7 @@ public final class MessagesApi {
     }
 
     private Future<Answer> one(RoutingContext context) {
-        return message(context).compose(reports::of).map(body -> json(200, body));
+        return message(context).compose(reports()::of).map(body -> json(200, body));
     }
 
     private Future<Answer> content(RoutingContext context) {
@@ -144,7 +133,7 @@ public final class MessagesApi {
                         "message-done",
                         "Nothing to resend",
                         "The message is delivered or erased. Send a new one.")))
-                .compose(reports::of)
+                .compose(reports()::of)
                 .map(report -> json(202, report));
     }
 
@@ -188,7 +177,7 @@ public final class MessagesApi {
 
     private Future<Answer> trace(RoutingContext context) {
         return journal.named(context.pathParam("anything").strip(), 0, PAGE)
-                .compose(messages -> reports.traced(messages, messages.size() < PAGE))
+                .compose(messages -> reports().traced(messages, messages.size() < PAGE))
                 .map(body -> json(200, body));
     }
 
@@ -198,5 +187,9 @@ public final class MessagesApi {
 
     private static Answer json(int status, JsonNode body) {
         return Answer.json(status, Buffer.buffer(body.toString()));
+    }
+
+    private MessageReports reports() {
+        return new MessageReports(journal, service);
     }
 }

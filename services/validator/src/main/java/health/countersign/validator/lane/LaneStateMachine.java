@@ -184,7 +184,7 @@ public final class LaneStateMachine {
         }
         if (weighed < ledger.version()) {
             weighed = ledger.version();
-            new Transition(parts, intake).run(output);
+            new Transition(parts, intake, parts.rules().epoch()).run(output);
         }
     }
 

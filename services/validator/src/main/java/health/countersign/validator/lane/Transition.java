@@ -10,16 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Takes what is open into a new epoch. Nothing ends that can go on, and no answer counts that no longer verifies. */
-final class Transition {
-    private final LaneStateMachine.Parts parts;
-    private final Intake intake;
-    private final Epoch epoch;
-
-    Transition(LaneStateMachine.Parts parts, Intake intake) {
-        this.parts = parts;
-        this.intake = intake;
-        this.epoch = parts.rules().epoch();
-    }
+record Transition(LaneStateMachine.Parts parts, Intake intake, Epoch epoch) {
 
     void run(LaneOutput output) {
         parts.late().keepOnly(parts.check()::signed);
