@@ -12,6 +12,7 @@ import health.countersign.app.demo.Visit;
 import health.countersign.app.laptop.Laptop;
 import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.app.proof.IndependentVerifier.Answer;
+import health.countersign.app.proof.OurVerifier;
 import health.countersign.domain.OrganizationId;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,12 +52,12 @@ class ExportIT {
                     .isEqualTo(Exit.NO);
         }
 
-        Answer own = verify(pack, files.consortium());
+        Answer own = OurVerifier.judge(pack, files.consortium());
 
         assertThat(own.exit()).as(String.join("\n", own.lines())).isEqualTo(Exit.OK);
         assertThat(own.lines()).contains("card %s: valid, 2 contents".formatted(card), "verified");
         assertThat(IndependentVerifier.launch(pack, files.consortium())).isEqualTo(own);
-        assertThat(verify(ofInsurer, files.consortium()).lines())
+        assertThat(OurVerifier.judge(ofInsurer, files.consortium()).lines())
                 .contains("card %s: valid, 1 contents".formatted(card), "verified");
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("data", "own.zip", "insurer.zip");
     }
@@ -85,10 +86,5 @@ class ExportIT {
                         FhirSamples.observation(UUID.randomUUID().toString(), patient, 37.5))
                 .await();
         return card;
-    }
-
-    private Answer verify(Path pack, Path consortium) {
-        Said said = Said.by("verify", "--pack", pack.toString(), "--consortium", consortium.toString());
-        return new Answer(said.exit(), said.lines());
     }
 }

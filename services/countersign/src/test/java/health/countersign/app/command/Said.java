@@ -11,10 +11,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.io.output.TeeWriter;
 import picocli.CommandLine;
 
-/** What a command said, and how it ended. */
-public record Said(int exit, String text) {
+/**
+ * What a command said, and how it ended.
+ *
+ * @param text of both streams
+ * @param lines of its standard output alone
+ */
+public record Said(int exit, String text, List<String> lines) {
     private static final Pattern FINGERPRINT = Pattern.compile("Fingerprint of this \\w+: (\\w+)");
 
     /** Runs a command of the product. */
@@ -24,10 +30,11 @@ public record Said(int exit, String text) {
 
     public static Said by(CommandLine program, String... words) {
         StringWriter said = new StringWriter();
-        int exit = program.setOut(new PrintWriter(said))
+        StringWriter out = new StringWriter();
+        int exit = program.setOut(new PrintWriter(new TeeWriter(out, said)))
                 .setErr(new PrintWriter(said))
                 .execute(words);
-        return new Said(exit, said.toString());
+        return new Said(exit, said.toString(), out.toString().lines().toList());
     }
 
     /** Runs a command of the product with the consortium of a directory. */
@@ -55,10 +62,6 @@ public record Said(int exit, String text) {
         assertThat(exit).as(text).isEqualTo(expected);
         Stream.of(words).forEach(word -> assertThat(text).contains(word));
         return this;
-    }
-
-    public List<String> lines() {
-        return text.lines().toList();
     }
 
     public String fingerprint() {

@@ -1,13 +1,10 @@
 package health.countersign.app.proof;
 
-import health.countersign.app.CountersignMain;
+import health.countersign.app.command.Said;
 import health.countersign.app.proof.IndependentVerifier.Answer;
 import health.countersign.domain.CardId;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 
 /** {@code countersign verify --pack}, called as the other verifier is. */
 public final class OurVerifier {
@@ -24,12 +21,8 @@ public final class OurVerifier {
     }
 
     private static Answer verify(Path pack, Stream<String> options) {
-        StringWriter out = new StringWriter();
-        CommandLine line = CountersignMain.commandLine();
-        line.setOut(new PrintWriter(out));
-        line.setErr(new PrintWriter(new StringWriter()));
-        int exit = line.execute(Stream.concat(Stream.of("verify", "--pack", pack.toString()), options)
+        Said said = Said.by(Stream.concat(Stream.of("verify", "--pack", pack.toString()), options)
                 .toArray(String[]::new));
-        return new Answer(exit, out.toString().lines().toList());
+        return new Answer(said.exit(), said.lines());
     }
 }
