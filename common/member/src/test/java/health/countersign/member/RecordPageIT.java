@@ -18,6 +18,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -31,13 +32,17 @@ class RecordPageIT extends Ward {
 
     private String family;
 
-    @AutoClose
     private Page page;
 
     @BeforeAll
     static void openBrowser() {
         chromium = Chromium.start();
         PlaywrightAssertions.setDefaultAssertionTimeout((double) PATIENCE.toMillis());
+    }
+
+    @AfterEach
+    void closePage() {
+        page.close();
     }
 
     @Test
