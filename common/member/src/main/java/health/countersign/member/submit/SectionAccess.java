@@ -130,7 +130,7 @@ record SectionAccess(Session session, Epoch epoch, KeyWrapper author, CardId car
         return wraps;
     }
 
-    /** Whether an open proposal needs, directly or through others, one that has failed: it will end, and its keys too. */
+    /** Whether an open proposal needs one that has failed, directly or through others: its keys will never stand. */
     private boolean isDoomed(ChangeId open) {
         Proposals proposals = new Proposals(session);
         Set<ChangeId> seen = new HashSet<>();
