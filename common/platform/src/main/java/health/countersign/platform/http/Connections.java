@@ -37,12 +37,18 @@ final class Connections {
         if (watch != null) { // else the connection is closed
             watch.begin();
             request.addHeadersEndHandler(v -> {
-                if (watch.last) {
+                if (isLast(request)) {
                     request.response().putHeader("connection", "close");
                 }
             });
             request.addEndHandler(ended -> watch.end());
         }
+    }
+
+    /** Whether the connection of this request has heard that the server stops. */
+    static boolean isLast(RoutingContext request) {
+        Watch watch = pipeline(request.request().connection()).get(Watch.class);
+        return watch != null && watch.last;
     }
 
     private static ChannelPipeline pipeline(HttpConnection connection) {
@@ -54,7 +60,7 @@ final class Connections {
         private ChannelHandlerContext channel;
         private Future<?> closing;
         private int requests;
-        private boolean last;
+        private volatile boolean last;
 
         Watch(HttpConnection connection) {
             this.connection = connection;

@@ -48,7 +48,8 @@ class StopTest {
         Future<Void> stopped = HttpApi.stop(server);
         eventually(() -> assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
                 .isInstanceOf(IOException.class));
-        assertThat(stopped.isComplete()).isFalse();
+        until(() -> Connections.isLast(underWay.get())); // it hears so after the port has closed
+ assertThat(stopped.isComplete()).isFalse();
         underWay.get().response().end("done");
 
         assertThat(answer.get(60, TimeUnit.SECONDS).body()).isEqualTo("done");
