@@ -6,11 +6,11 @@ import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
 import health.countersign.domain.BatchCheck.ChangeVerdict;
 import java.security.KeyPair;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -143,9 +143,12 @@ class BatchCheckTest {
     @Test
     void whatIsRequiredStandsBefore() {
         EndorsedChange start = endorsed(start());
-        Header requiring = with(entry(Laptop.HOSPITAL_A, Optional.empty()), List.of(new ChangeId("cd".repeat(32))));
+        Map<String, Object> requiring =
+                entry(Laptop.HOSPITAL_A, Optional.empty()).tree();
+        requiring.put("requires", List.of("cd".repeat(32)));
 
-        assertThat(conditions(batch(opening, start, endorsed(requiring)))).containsExactly(BatchCondition.REQUIREMENTS);
+        assertThat(conditions(batch(opening, start, endorsed(Header.of(requiring)))))
+                .containsExactly(BatchCondition.REQUIREMENTS);
     }
 
     @Test
@@ -186,6 +189,26 @@ class BatchCheckTest {
                 touch(TouchKey.keys(Section.MEDICAL)));
 
         assertThat(conditions(batch(opening, endorsed(narrowed)))).containsExactly(BatchCondition.PARTIES);
+    }
+
+    /** The insurer endorses the hospital's changes, which is all that the policy asks, and does not read them. */
+    @Test
+    void aChangeThatNobodyNeedHaveReadDoesNotStand() {
+        String policy = "all(role:medical, role:insurance)";
+        Set<Role> medical = Set.of(Laptop.MEDICAL);
+        ConsortiumDocument document = laptop.with(Map.of(
+                Section.IDENTITY,
+                Laptop.terms(medical, Set.of(Laptop.MEDICAL, Laptop.INSURES), policy),
+                Section.MEDICAL,
+                Laptop.terms(medical, medical, policy)));
+        Parties two = Parties.of(List.of(Laptop.HOSPITAL_A, Laptop.INSURER));
+        Touch[] opens = opening.header().touches().toArray(Touch[]::new);
+        Touch keys = touch(TouchKey.keys(Section.MEDICAL));
+        EndorsedChange read = endorsed(header(Section.IDENTITY, Laptop.HOSPITAL_A, policy, two, opens));
+        EndorsedChange unread = endorsed(header(Section.MEDICAL, Laptop.HOSPITAL_A, policy, two, keys));
+
+        assertThat(new BatchCheck(Epoch.first(document), Laptop::verifies).violations(batch(read, unread), state))
+                .containsExactly(new Objection.Violation(Optional.of(unread.id()), BatchCondition.QUORUM));
     }
 
     @Test
@@ -242,39 +265,7 @@ class BatchCheckTest {
     }
 
     private Header header(Section section, OrganizationId author, String policy, Parties parties, Touch... touches) {
-        return new Header(
-                laptop.document.version(),
-                card,
-                section,
-                author,
-                parties,
-                Arrays.stream(touches)
-                        .sorted((left, right) -> left.key().compareTo(right.key()))
-                        .toList(),
-                List.of(),
-                Digest.of(),
-                new ContentReference(Digest.of(), new KeyId("33".repeat(32))),
-                policy,
-                Instant.ofEpochMilli(1),
-                Laptop.nonce(),
-                Additions.NONE);
-    }
-
-    private static Header with(Header header, List<ChangeId> requires) {
-        return new Header(
-                header.consortium(),
-                header.card(),
-                header.section(),
-                header.author(),
-                header.parties(),
-                header.touches(),
-                requires,
-                header.commitment(),
-                header.content(),
-                header.policy(),
-                header.deadline(),
-                header.nonce(),
-                Additions.NONE);
+        return laptop.header(card, section, author, policy, parties, touches);
     }
 
     private EndorsedChange endorsed(Header header) {

@@ -11,16 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DecisionTest {
     private static final ChangeId CHANGE = new ChangeId("ab".repeat(32));
-    private static final List<OrganizationId> FIVE = List.of(
-            new OrganizationId("org-a"),
-            new OrganizationId("org-b"),
-            new OrganizationId("org-c"),
-            new OrganizationId("org-d"),
-            new OrganizationId("org-e"));
+    private static final List<OrganizationId> FIVE = Stream.of("org-a", "org-b", "org-c", "org-d", "org-e")
+            .map(OrganizationId::new)
+            .toList();
 
     @Test
     void aCompleteQuorumEndorses() {
@@ -102,12 +101,7 @@ class DecisionTest {
     }
 
     private static ResolvedPolicy resolve(String policy) {
-        Map<OrganizationId, Set<Role>> roles = Map.of(
-                FIVE.get(0), Set.of(),
-                FIVE.get(1), Set.of(),
-                FIVE.get(2), Set.of(),
-                FIVE.get(3), Set.of(),
-                FIVE.get(4), Set.of());
+        Map<OrganizationId, Set<Role>> roles = FIVE.stream().collect(Collectors.toMap(id -> id, id -> Set.of()));
         return PolicyText.parse(policy).resolve(roles, Optional.empty());
     }
 

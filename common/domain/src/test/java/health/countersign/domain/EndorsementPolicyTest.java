@@ -144,19 +144,10 @@ class EndorsementPolicyTest {
     }
 
     private static ResolvedPolicy resolved(Random random) {
-        Optional<ResolvedPolicy> resolved = Optional.empty();
-        while (resolved.isEmpty()) {
-            resolved = tryToResolve(policy(random, 1), SIX.get(random.nextInt(6)));
-        }
-        return resolved.get();
-    }
-
-    private static Optional<ResolvedPolicy> tryToResolve(EndorsementPolicy policy, OrganizationId author) {
-        try {
-            return Optional.of(policy.resolve(ROLES, Optional.of(author)));
-        } catch (UnsatisfiablePolicyException nobodyCan) {
-            return Optional.empty();
-        }
+        EndorsementPolicy policy = policy(random, 1);
+        Optional<OrganizationId> author = Optional.of(SIX.get(random.nextInt(6)));
+        return PoliciesInForceTest.satisfiable(() -> policy.resolve(ROLES, author))
+                .orElseGet(() -> resolved(random));
     }
 
     private static EndorsementPolicy policy(Random random, int depth) {

@@ -6,13 +6,16 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.security.spec.X509EncodedKeySpec;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Five organizations with real Ed25519 keys and the policies of the laptop consortium. */
 final class Laptop {
@@ -130,5 +133,24 @@ final class Laptop {
         byte[] bytes = new byte[16];
         new SecureRandom().nextBytes(bytes);
         return Nonce.of(bytes);
+    }
+
+    /** Of a change without content. */
+    Header header(
+            CardId card, Section section, OrganizationId author, String policy, Parties parties, Touch... touches) {
+        return new Header(
+                document.version(),
+                card,
+                section,
+                author,
+                parties,
+                Stream.of(touches).sorted(Comparator.comparing(Touch::key)).toList(),
+                List.of(),
+                Digest.of(),
+                new ContentReference(Digest.of(), new KeyId("33".repeat(32))),
+                policy,
+                Instant.ofEpochMilli(1),
+                nonce(),
+                Additions.NONE);
     }
 }

@@ -2,19 +2,20 @@ package health.countersign.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class PoliciesInForceTest {
-    private final ConsortiumDocument document = new Laptop().document;
+    private final Laptop laptop = new Laptop();
+    private final ConsortiumDocument document = laptop.document;
     private final PoliciesInForce policies = new PoliciesInForce(Epoch.first(document));
 
     @ParameterizedTest
@@ -75,29 +76,25 @@ class PoliciesInForceTest {
     }
 
     private Optional<ResolvedPolicy> resolved(Header header) {
-        try {
-            return Optional.of(policies.resolve(header));
-        } catch (UnsatisfiablePolicyException nobodyCan) {
-            return Optional.empty();
-        }
+        return satisfiable(() -> policies.resolve(header));
     }
 
     private Optional<ResolvedPolicy> resolvedAnew(Header header) {
-        try {
-            return Optional.of(document.resolve(header.section(), header.parties(), header.author()));
-        } catch (UnsatisfiablePolicyException nobodyCan) {
-            return Optional.empty();
-        }
+        return satisfiable(() -> document.resolve(header.section(), header.parties(), header.author()));
     }
 
     private Optional<ResolvedPolicy> asWritten(Header header) {
         Map<OrganizationId, Set<Role>> roles = document.organizations().stream()
                 .filter(party -> header.parties().include(party.id()))
                 .collect(Collectors.toMap(Organization::id, Organization::roles));
+        EndorsementPolicy policy =
+                document.terms(header.section()).orElseThrow().policy();
+        return satisfiable(() -> policy.resolve(roles, Optional.of(header.author())));
+    }
+
+    static Optional<ResolvedPolicy> satisfiable(Supplier<ResolvedPolicy> policy) {
         try {
-            EndorsementPolicy policy =
-                    document.terms(header.section()).orElseThrow().policy();
-            return Optional.of(policy.resolve(roles, Optional.of(header.author())));
+            return Optional.of(policy.get());
         } catch (UnsatisfiablePolicyException nobodyCan) {
             return Optional.empty();
         }
@@ -105,19 +102,7 @@ class PoliciesInForceTest {
 
     private Header header(Section section, OrganizationId author, Parties parties, String policy) {
         CardId card = CardId.random();
-        return new Header(
-                document.version(),
-                card,
-                section,
-                author,
-                parties,
-                List.of(new Touch(TouchKey.structural(card, TouchKey.keys(section)), Optional.empty())),
-                List.of(),
-                Digest.of(new byte[0]),
-                new ContentReference(Digest.of(new byte[0]), new KeyId("00".repeat(32))),
-                policy,
-                Instant.EPOCH,
-                Laptop.nonce(),
-                Additions.NONE);
+        Touch keys = new Touch(TouchKey.structural(card, TouchKey.keys(section)), Optional.empty());
+        return laptop.header(card, section, author, policy, parties, keys);
     }
 }

@@ -2,6 +2,7 @@ package health.countersign.ledger;
 
 import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
+import static health.countersign.ledger.LaptopConsortium.PHARMACY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Amendment;
@@ -16,7 +17,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AmendmentFormTest {
-    private static final OrganizationId PHARMACY = new OrganizationId("pharmacy");
     private static final LaptopConsortium LAPTOP = new LaptopConsortium("laptop");
     private static final LaptopEpoch FIRST = LaptopEpoch.first(LAPTOP, chain("chain", "one"));
     private static final LaptopEpoch SECOND = FIRST.amended();

@@ -5,6 +5,9 @@ import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static health.countersign.ledger.LaptopConsortium.PHARMACY;
+import static health.countersign.ledger.LaptopEpoch.FIRST;
+import static health.countersign.ledger.LaptopEpoch.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Amendment;
@@ -16,10 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class BallotsTest {
-    private static final OrganizationId PHARMACY = new OrganizationId("pharmacy");
-    private static final LaptopConsortium LAPTOP = new LaptopConsortium("laptop");
-    private static final LaptopEpoch FIRST = LaptopEpoch.first(LAPTOP);
-    private static final LaptopEpoch SECOND = FIRST.amended();
+    private static final LaptopConsortium LAPTOP = FIRST.laptop();
 
     private final Ballots ballots = new Ballots(FIRST.epoch(), LAPTOP.ed25519());
 

@@ -46,9 +46,7 @@ class ConditionsTest {
 
     @Test
     void oneMoreOrOneFewerSignatureIsAnotherCondition() {
-        Condition.Threshold condition = new Condition.Threshold(
-                2,
-                KEYS.subList(0, 4).stream().<Condition>map(Condition.Key::new).toList());
+        Condition.Threshold condition = threshold(2, 4);
         for (int others : new int[] {1, 3}) {
             NaiveConditions.Fulfilled fulfilled =
                     NaiveConditions.fulfilled(new Condition.Threshold(others, condition.of()), RANDOM);
@@ -63,11 +61,9 @@ class ConditionsTest {
         byte[] der = NaiveConditions.fulfilled(condition, RANDOM).der();
         int read = 0;
         for (int i = 0; i < der.length; i++) {
-            for (int flip : new int[] {1 << i % 8}) {
-                byte[] changed = der.clone();
-                changed[i] ^= (byte) flip;
-                read += isReadAs(changed, condition) ? 1 : 0;
-            }
+            byte[] changed = der.clone();
+            changed[i] ^= (byte) (1 << i % 8);
+            read += isReadAs(changed, condition) ? 1 : 0;
             isNotRead(Arrays.copyOf(der, i));
         }
         // Only where a signature's own bytes were changed is it still a fulfillment, and of the same condition.
@@ -112,9 +108,7 @@ class ConditionsTest {
 
     @Test
     void otherTextsOfTheSameBytesAreRefused() {
-        Condition twoOfThree = new Condition.Threshold(
-                2,
-                KEYS.subList(0, 3).stream().<Condition>map(Condition.Key::new).toList());
+        Condition twoOfThree = threshold(2, 3);
         String text = base64(NaiveConditions.fulfilled(twoOfThree, RANDOM).der());
         assertThat(text.length() % 4).isNotZero();
 
@@ -149,12 +143,8 @@ class ConditionsTest {
 
     @Test
     void moreThan64LeavesAreRefused() {
-        Condition.Threshold most = new Condition.Threshold(
-                1,
-                KEYS.subList(0, 64).stream().<Condition>map(Condition.Key::new).toList());
-        Condition.Threshold more = new Condition.Threshold(
-                1,
-                KEYS.subList(0, 65).stream().<Condition>map(Condition.Key::new).toList());
+        Condition.Threshold most = threshold(1, 64);
+        Condition.Threshold more = threshold(1, 65);
 
         assertThat(Condition.of(most.details())).isEqualTo(most);
         assertThatThrownBy(() -> Condition.of(more.details())).isInstanceOf(IllegalArgumentException.class);
@@ -226,5 +216,11 @@ class ConditionsTest {
 
     private static String base64(byte[] bytes) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+
+    private static Condition.Threshold threshold(int needed, int keys) {
+        return new Condition.Threshold(
+                needed,
+                KEYS.stream().limit(keys).<Condition>map(Condition.Key::new).toList());
     }
 }

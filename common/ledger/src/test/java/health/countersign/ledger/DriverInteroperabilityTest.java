@@ -4,55 +4,36 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import com.bigchaindb.builders.BigchainDbTransactionBuilder;
-import com.bigchaindb.constants.Operations;
 import com.bigchaindb.cryptoconditions.der.CryptoConditionReader;
 import com.bigchaindb.model.FulFill;
-import com.bigchaindb.model.MetaData;
 import com.bigchaindb.util.JsonUtils;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import net.i2p.crypto.eddsa.EdDSAPrivateKey;
-import net.i2p.crypto.eddsa.EdDSAPublicKey;
-import net.i2p.crypto.eddsa.spec.EdDSANamedCurveSpec;
-import net.i2p.crypto.eddsa.spec.EdDSANamedCurveTable;
-import net.i2p.crypto.eddsa.spec.EdDSAParameterSpec;
-import net.i2p.crypto.eddsa.spec.EdDSAPrivateKeySpec;
-import net.i2p.crypto.eddsa.spec.EdDSAPublicKeySpec;
 import org.junit.jupiter.api.Test;
 
 /** What the official Java driver writes we verify, and what we write it reads. */
 class DriverInteroperabilityTest {
     private static final Ed25519 ED25519 = Ed25519.preferred();
-    private static final EdDSAParameterSpec CURVE = EdDSANamedCurveTable.getByName(EdDSANamedCurveTable.ED_25519);
-
-    static {
-        // The driver decodes with the curve's name of eddsa 0.1, which newer versions of eddsa no longer know.
-        EdDSANamedCurveTable.defineCurve(new EdDSANamedCurveSpec(
-                "ed25519-sha-512", CURVE.getCurve(), CURVE.getHashAlgorithm(), CURVE.getScalarOps(), CURVE.getB()));
-    }
 
     private final byte[] seed = Ed25519.newSeed();
-    private final EdDSAPrivateKey privateKey = new EdDSAPrivateKey(new EdDSAPrivateKeySpec(seed, CURVE));
-    private final EdDSAPublicKey publicKey = new EdDSAPublicKey(new EdDSAPublicKeySpec(privateKey.getA(), CURVE));
+    private final Driver driver = new Driver(seed);
     private final SigningKey ours = ED25519.signingKey(seed);
 
     @Test
     void weVerifyWhatTheDriverBuilds() throws Exception {
-        Transaction create = read(driverCreate());
+        Transaction create = read(driver.create("driver"));
         InMemoryChain chain = new InMemoryChain();
         TransactionValidation validation = new TransactionValidation(chain, ED25519);
         validation.check(create, List.of());
         chain.commit(create);
 
-        Transaction transfer = read(driverTransfer(create.id()));
+        Transaction transfer = read(driver.transfer(create.id(), "driver"));
 
         assertThatCode(() -> validation.check(transfer, List.of())).doesNotThrowAnyException();
         assertThat(transfer.assetId()).isEqualTo(create.id());
-        assertThat(transfer.metadata()).isEqualTo(Map.of("who", "driver"));
+        assertThat(transfer.metadata()).isEqualTo(Map.of("says", "driver"));
         assertThat(transfer.fulfillments().get(0).signatures().get(0).publicKey())
                 .isEqualTo(Base58.encode(ours.publicKey().bytes()));
     }
@@ -64,7 +45,7 @@ class DriverInteroperabilityTest {
         InMemoryChain chain = new InMemoryChain();
         chain.commit(create);
 
-        Transaction transfer = read(driverTransfer(create.id()));
+        Transaction transfer = read(driver.transfer(create.id(), "driver"));
 
         assertThatCode(() -> new TransactionValidation(chain, ED25519).check(transfer, List.of()))
                 .doesNotThrowAnyException();
@@ -116,35 +97,7 @@ class DriverInteroperabilityTest {
         return body.fulfilled(List.of(new Fulfillment.Signed(key.publicKey(), ours.sign(body.message(0)))));
     }
 
-    private com.bigchaindb.model.Transaction driverCreate() throws Exception {
-        Map<String, String> asset = new TreeMap<>(Map.of("card", "c-1", "kind", "test"));
-        return BigchainDbTransactionBuilder.init()
-                .addAssets(asset, TreeMap.class)
-                .addMetaData(metadata())
-                .operation(Operations.CREATE)
-                .buildAndSignOnly(publicKey, privateKey);
-    }
-
-    private com.bigchaindb.model.Transaction driverTransfer(String parent) throws Exception {
-        FulFill spent = new FulFill();
-        spent.setTransactionId(parent);
-        spent.setOutputIndex(0);
-        return BigchainDbTransactionBuilder.init()
-                .addInput(null, spent, publicKey)
-                .addOutput("1", publicKey)
-                .addAssets(parent, String.class)
-                .addMetaData(metadata())
-                .operation(Operations.TRANSFER)
-                .buildAndSignOnly(publicKey, privateKey);
-    }
-
-    private static MetaData metadata() {
-        MetaData metadata = new MetaData();
-        metadata.setMetaData("who", "driver");
-        return metadata;
-    }
-
-    private static Transaction read(com.bigchaindb.model.Transaction driver) {
-        return Transaction.of(driver.toString().getBytes(UTF_8));
+    private static Transaction read(com.bigchaindb.model.Transaction built) {
+        return Transaction.of(built.toString().getBytes(UTF_8));
     }
 }

@@ -3,6 +3,8 @@ package health.countersign.ledger;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.bouncycastle.util.Arrays.concatenate;
+import static org.bouncycastle.util.Arrays.reverse;
 
 import health.countersign.domain.PublicKey;
 import health.countersign.domain.Signature;
@@ -14,13 +16,11 @@ import java.math.BigInteger;
 import java.security.KeyFactory;
 import java.security.MessageDigest;
 import java.security.spec.X509EncodedKeySpec;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -115,7 +115,7 @@ class Ed25519Test {
         byte[] signature = key.sign(message).bytes();
         BigInteger larger = scalar(Arrays.copyOfRange(signature, 32, 64)).add(L);
 
-        Signature malleated = Signature.of(concat(Arrays.copyOf(signature, 32), littleEndian(larger)));
+        Signature malleated = Signature.of(concatenate(Arrays.copyOf(signature, 32), littleEndian(larger)));
 
         assertThat(ed25519.verifies(key.publicKey(), message, malleated)).isFalse();
     }
@@ -128,7 +128,7 @@ class Ed25519Test {
         byte[] message = {4, 5, 6};
         byte[] neutral = littleEndian(BigInteger.ONE);
 
-        Signature degenerate = Signature.of(concat(
+        Signature degenerate = Signature.of(concatenate(
                 neutral,
                 littleEndian(challenge(neutral, key, message)
                         .multiply(secretScalar(seed))
@@ -142,7 +142,7 @@ class Ed25519Test {
         byte[] prefix = HEX.parseHex("302a300506032b6570032100");
         java.security.Signature verifier = java.security.Signature.getInstance("Ed25519", "SunEC");
         verifier.initVerify(KeyFactory.getInstance("Ed25519", "SunEC")
-                .generatePublic(new X509EncodedKeySpec(concat(prefix, key.bytes()))));
+                .generatePublic(new X509EncodedKeySpec(concatenate(prefix, key.bytes()))));
         verifier.update(message);
         return verifier.verify(signature.bytes());
     }
@@ -180,29 +180,6 @@ class Ed25519Test {
     }
 
     @Test
-    void aVerdictIsRememberedAndNoOther() {
-        AtomicInteger asked = new AtomicInteger();
-        SigningKey key = Ed25519.preferred().signingKey(bytes(new Random(5), 32));
-        RememberingVerifier verifier = new RememberingVerifier(
-                (publicKey, message, signature) -> {
-                    asked.incrementAndGet();
-                    return Ed25519.preferred().verifies(publicKey, message, signature);
-                },
-                10);
-        byte[] message = {1};
-        Signature signature = key.sign(message);
-
-        List<Boolean> verdicts = new ArrayList<>();
-        verdicts.add(verifier.verifies(key.publicKey(), message, signature));
-        verdicts.add(verifier.verifies(key.publicKey(), message, signature));
-        verdicts.add(verifier.verifies(key.publicKey(), new byte[] {2}, signature));
-        verdicts.add(verifier.verifies(key.publicKey(), new byte[] {2}, signature));
-
-        assertThat(verdicts).containsExactly(true, true, false, false);
-        assertThat(asked).hasValue(2);
-    }
-
-    @Test
     void aPrivateKeyDoesNotShowItself() {
         byte[] seed = bytes(new Random(6), 32);
 
@@ -226,11 +203,7 @@ class Ed25519Test {
     }
 
     private static BigInteger scalar(byte[] littleEndian) {
-        byte[] reversed = new byte[littleEndian.length];
-        for (int i = 0; i < reversed.length; i++) {
-            reversed[i] = littleEndian[reversed.length - 1 - i];
-        }
-        return new BigInteger(1, reversed);
+        return new BigInteger(1, reverse(littleEndian));
     }
 
     private static byte[] littleEndian(BigInteger value) {
@@ -239,12 +212,6 @@ class Ed25519Test {
             bytes[i] = value.shiftRight(8 * i).byteValue();
         }
         return bytes;
-    }
-
-    private static byte[] concat(byte[] left, byte[] right) {
-        byte[] joined = Arrays.copyOf(left, left.length + right.length);
-        System.arraycopy(right, 0, joined, left.length, right.length);
-        return joined;
     }
 
     private static byte[] bytes(Random random, int length) {

@@ -5,12 +5,14 @@ import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static health.countersign.ledger.LaptopConsortium.PHARMACY;
+import static health.countersign.ledger.LaptopEpoch.FIRST;
+import static health.countersign.ledger.LaptopEpoch.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
-import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionTerms;
@@ -19,9 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** The domain's {@link Epoch}, here because this module makes amendments for tests. */
 class EpochTest {
-    private static final OrganizationId PHARMACY = new OrganizationId("pharmacy");
-    private static final LaptopEpoch FIRST = LaptopEpoch.first(new LaptopConsortium("laptop"));
-    private static final LaptopEpoch SECOND = FIRST.amended();
     private static final Header OPEN = SECOND.opening(LaptopConsortium.card(0), Parties.ALL, HOSPITAL_A);
 
     @Test

@@ -5,6 +5,9 @@ import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static health.countersign.ledger.LaptopConsortium.PHARMACY;
+import static health.countersign.ledger.LaptopEpoch.FIRST;
+import static health.countersign.ledger.LaptopEpoch.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,10 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** The {@link Verifier} on lanes that go through versions. */
 class EpochVerifierTest {
-    private static final OrganizationId PHARMACY = new OrganizationId("pharmacy");
-    private static final LaptopConsortium LAPTOP = new LaptopConsortium("laptop");
-    private static final LaptopEpoch FIRST = LaptopEpoch.first(LAPTOP);
-    private static final LaptopEpoch SECOND = FIRST.amended();
+    private static final LaptopConsortium LAPTOP = FIRST.laptop();
     private static final LaptopEpoch THIRD = SECOND.next(SECOND.amend()
             .renewing(CLINIC)
             .joining(PHARMACY, "medical")

@@ -41,15 +41,6 @@ class LaneFollowerTest {
     }
 
     @Test
-    void whatWasThereBeforeIsDeliveredFromTheGenesisOn() {
-        List<Transaction> chain = committed(5);
-
-        follow(Optional.empty(), collecting, NEVER);
-
-        awaitDelivered(chain);
-    }
-
-    @Test
     void aGapThatIsTooLongToHoldIsReadBlockByBlock() {
         List<Transaction> chain = committed(200);
 
@@ -84,7 +75,7 @@ class LaneFollowerTest {
     }
 
     @Test
-    void aLedgerThatIsAwayIsWaitedFor() {
+    void aLedgerThatIsAwayIsWaitedForAndThenReadFromTheGenesisOn() {
         List<Transaction> chain = committed(3);
         ledger.setUp(false);
         follow(Optional.empty(), collecting, OFTEN);

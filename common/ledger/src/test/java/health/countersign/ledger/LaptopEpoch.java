@@ -42,6 +42,11 @@ import java.util.stream.Stream;
 
 /** A {@link LaptopConsortium} in one of its versions, and what its members sign there. Immutable. */
 public final class LaptopEpoch {
+    /** The usual consortium as it was founded, and after its first amendment. */
+    public static final LaptopEpoch FIRST = first(new LaptopConsortium("laptop"));
+
+    public static final LaptopEpoch SECOND = FIRST.amended();
+
     private final LaptopConsortium laptop;
     private final Consortium consortium;
     private final Rules rules;
@@ -226,8 +231,7 @@ public final class LaptopEpoch {
 
     /** A header of this version or an earlier one, approved by all its other parties with their keys of this one. */
     public EndorsedChange endorsed(Header header) {
-        Proposal proposal =
-                new Proposal(header, key(header.author(), "approval").sign(Proposal.signedBytes(header)));
+        Proposal proposal = proposal(header);
         List<Approval> approvals = epoch().members(header.parties()).stream()
                 .filter(party -> !party.equals(header.author()))
                 .map(party -> approval(proposal, party))
@@ -235,15 +239,20 @@ public final class LaptopEpoch {
         return new EndorsedChange(proposal, approvals, List.of());
     }
 
-    public Approval approval(Proposal proposal, OrganizationId organization) {
+    public Proposal proposal(Header header) {
+        return new Proposal(header, key(header.author(), "approval").sign(Proposal.signedBytes(header)));
+    }
+
+    public Approval approval(Proposal proposal, OrganizationId organization, Finding... remarked) {
         Header header = proposal.header();
+        List<Finding> remarks = List.of(remarked);
         Basis basis = rules.document().reads(organization, header.section()) ? Basis.CONTENT : Basis.HEADER;
-        byte[] bytes = Approval.signedBytes(header.consortium(), proposal.id(), organization, basis, List.of());
+        byte[] bytes = Approval.signedBytes(header.consortium(), proposal.id(), organization, basis, remarks);
         return new Approval(
                 proposal.id(),
                 organization,
                 basis,
-                List.of(),
+                remarks,
                 key(organization, "approval").sign(bytes));
     }
 

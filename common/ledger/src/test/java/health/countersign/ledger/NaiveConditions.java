@@ -1,11 +1,12 @@
 package health.countersign.ledger;
 
+import static org.bouncycastle.util.Arrays.concatenate;
+
 import health.countersign.domain.Bytes;
+import health.countersign.domain.Digest;
 import health.countersign.domain.Signature;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -41,13 +42,13 @@ final class NaiveConditions {
 
     static byte[] fingerprint(Condition condition) {
         if (condition instanceof Condition.Key key) {
-            return sha256(tlv(0x30, tlv(0x80, key.bytes())));
+            return Digest.of(tlv(0x30, tlv(0x80, key.bytes()))).bytes();
         }
         Condition.Threshold threshold = (Condition.Threshold) condition;
         byte[] number = BigInteger.valueOf(threshold.threshold()).toByteArray();
         List<byte[]> subs =
                 threshold.of().stream().map(NaiveConditions::encoded).toList();
-        return sha256(tlv(0x30, tlv(0x80, number), tlv(0xA1, sorted(subs))));
+        return Digest.of(tlv(0x30, tlv(0x80, number), tlv(0xA1, sorted(subs)))).bytes();
     }
 
     static long cost(Condition condition) {
@@ -106,7 +107,7 @@ final class NaiveConditions {
     }
 
     static byte[] tlv(int tag, byte[]... parts) {
-        byte[] value = concat(List.of(parts));
+        byte[] value = concatenate(parts);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(tag);
         if (value.length < 128) {
@@ -124,22 +125,6 @@ final class NaiveConditions {
     }
 
     private static byte[] sorted(List<byte[]> parts) {
-        List<byte[]> sorted = new ArrayList<>(parts);
-        sorted.sort(Arrays::compareUnsigned);
-        return concat(sorted);
-    }
-
-    private static byte[] concat(List<byte[]> parts) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        parts.forEach(out::writeBytes);
-        return out.toByteArray();
-    }
-
-    private static byte[] sha256(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return concatenate(parts.stream().sorted(Arrays::compareUnsigned).toArray(byte[][]::new));
     }
 }

@@ -5,18 +5,17 @@ import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static health.countersign.ledger.LaptopConsortium.PHARMACY;
+import static health.countersign.ledger.LaptopEpoch.FIRST;
+import static health.countersign.ledger.LaptopEpoch.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Amendment;
-import health.countersign.domain.OrganizationId;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TallyTest {
-    private static final OrganizationId PHARMACY = new OrganizationId("pharmacy");
-    private static final LaptopConsortium LAPTOP = new LaptopConsortium("laptop");
-    private static final LaptopEpoch FIRST = LaptopEpoch.first(LAPTOP);
-    private static final LaptopEpoch SECOND = FIRST.amended();
+    private static final LaptopConsortium LAPTOP = FIRST.laptop();
 
     @Test
     void theFirstAmendmentNeedsEverybodyWhoStays() {

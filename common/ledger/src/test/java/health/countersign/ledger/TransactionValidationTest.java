@@ -5,17 +5,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class TransactionValidationTest {
     private static final Ed25519 ED25519 = Ed25519.preferred();
-
-    @Test
-    void thereAre56Vectors() {
-        assertThat(LedgerVector.all()).hasSize(56);
-    }
 
     @ParameterizedTest
     @MethodSource("vectors")
@@ -47,6 +41,7 @@ class TransactionValidationTest {
     }
 
     static Stream<LedgerVector> vectors() {
+        assertThat(LedgerVector.all()).hasSize(56);
         return LedgerVector.all();
     }
 

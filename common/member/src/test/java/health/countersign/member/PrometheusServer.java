@@ -15,7 +15,6 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,17 +74,12 @@ final class PrometheusServer implements AutoCloseable {
     }
 
     private Buffer ask(String path) {
-        try {
-            HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                    .build();
-            HttpResponse<byte[]> response = client.send(request, BodyHandlers.ofByteArray());
-            return response.statusCode() == 200 ? Buffer.buffer(response.body()) : Buffer.buffer();
-        } catch (IOException notYet) {
-            return Buffer.buffer();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Buffer.buffer();
-        }
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .build();
+        return client.sendAsync(request, BodyHandlers.ofByteArray())
+                .thenApply(answer -> answer.statusCode() == 200 ? Buffer.buffer(answer.body()) : Buffer.buffer())
+                .exceptionally(notYet -> Buffer.buffer())
+                .join();
     }
 
     @Override

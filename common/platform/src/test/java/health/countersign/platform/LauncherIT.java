@@ -76,44 +76,32 @@ class LauncherIT {
 
     @Test
     void aServiceThatCannotStartSaysWhyInWords() throws Exception {
-        Process service = run(Map.of("COUNTERSIGN_WORD", "open", "COUNTERSIGN_MANAGEMENT_PORT", "0"));
-        try (BufferedReader log = service.inputReader(UTF_8)) {
-            assertThat(log.lines().collect(Collectors.joining("\n")))
-                    .contains("toy could not start: that is not the word");
-        }
-        assertThat(service.waitFor()).isEqualTo(1);
+        assertThat(said(1, run(Map.of("COUNTERSIGN_WORD", "open", "COUNTERSIGN_MANAGEMENT_PORT", "0"))))
+                .contains("toy could not start: that is not the word");
     }
 
     @Test
     void anErrorOfTheJvmEndsTheService() throws Exception {
-        Process service = run(Map.of("COUNTERSIGN_WORD", "bomb", "COUNTERSIGN_MANAGEMENT_PORT", "0"));
-        try (BufferedReader log = service.inputReader(UTF_8)) {
-            assertThat(log.lines().collect(Collectors.joining("\n"))).contains("OutOfMemoryError: planted");
-            assertThat(service.waitFor()).isEqualTo(3);
-        } finally {
-            service.destroyForcibly();
-        }
+        assertThat(said(3, run(Map.of("COUNTERSIGN_WORD", "bomb", "COUNTERSIGN_MANAGEMENT_PORT", "0"))))
+                .contains("OutOfMemoryError: planted");
     }
 
     @Test
     void settingsThatCannotBeUsedAreAllNamed() throws Exception {
-        Process service = run(Map.of("COUNTERSIGN_MANAGEMENT_PORT", "many", "COUNTERSIGN_WROD", "sesame"));
-        try (BufferedReader log = service.inputReader(UTF_8)) {
-            assertThat(log.lines().collect(Collectors.joining("\n")))
-                    .contains("toy: invalid settings:")
-                    .contains("COUNTERSIGN_WORD) is missing", "COUNTERSIGN_MANAGEMENT_PORT) must be a whole number")
-                    .contains("COUNTERSIGN_WROD is not known");
-        }
-        assertThat(service.waitFor()).isEqualTo(2);
+        assertThat(said(2, run(Map.of("COUNTERSIGN_MANAGEMENT_PORT", "many", "COUNTERSIGN_WROD", "sesame"))))
+                .contains("toy: invalid settings:", "COUNTERSIGN_WROD is not known")
+                .contains("COUNTERSIGN_WORD) is missing", "COUNTERSIGN_MANAGEMENT_PORT) must be a whole number");
     }
 
     @Test
     void argumentsThatMeanNothingAreRefused() throws Exception {
-        Process service = run(Map.of(), "--help-me");
-        try (BufferedReader log = service.inputReader(UTF_8)) {
-            assertThat(log.lines().collect(Collectors.joining())).contains("the path of its settings file");
-        }
-        assertThat(service.waitFor()).isEqualTo(2);
+        assertThat(said(2, run(Map.of(), "--help-me"))).contains("the path of its settings file");
+    }
+
+    private static String said(int exit, Process service) throws Exception {
+        String said = new String(service.getInputStream().readAllBytes(), UTF_8);
+        assertThat(service.waitFor()).as(said).isEqualTo(exit);
+        return said;
     }
 
     private static Process run(Map<String, String> environment, String... arguments) throws IOException {

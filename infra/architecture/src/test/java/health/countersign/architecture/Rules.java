@@ -12,6 +12,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.vertx.core.AbstractVerticle;
 import java.time.Clock;
@@ -62,16 +63,19 @@ final class Rules {
             entry("embedded", "domain json ledger"),
             entry("kafka", "domain json platform"));
 
+    @ArchTest
     static final ArchRule ARROWS = classes()
             .should(onlyHaveDependenciesWhere(describe("the module may use the other", Rules::mayUse)))
             .because("services meet only in the log, and one who reads a module must not have to read its users");
 
+    @ArchTest
     static final ArchRule PRODUCT_STANDS_ALONE = noClasses()
             .that(areOutside(LABORATORY))
             .should()
             .dependOnClassesThat(resideInAnyPackage(in(LABORATORY)))
             .because("what organizations install must hold neither attacks nor stand-ins for a broker and a ledger");
 
+    @ArchTest
     static final ArchRule DOMAIN_IS_PURE = classes()
             .that()
             .resideInAPackage(in("domain"))
@@ -80,6 +84,7 @@ final class Rules {
             .resideInAnyPackage("java..", "javax.crypto..", in("domain"))
             .because("a decision must be the same on every machine, whatever libraries run there");
 
+    @ArchTest
     static final ArchRule JSON_IS_SMALL = classes()
             .that()
             .resideInAPackage(in("json"))
@@ -88,6 +93,7 @@ final class Rules {
             .resideInAnyPackage("java..", "com.fasterxml.jackson.core..", in("json"))
             .because("strict parsing guards every endpoint, so it must be possible to read all of it");
 
+    @ArchTest
     static final ArchRule CLIENT_IS_LIGHT = classes()
             .that()
             .resideInAPackage(in("client"))
@@ -102,47 +108,55 @@ final class Rules {
                     in("client"))
             .because("partners take it into programs of their own, and with it all that it needs");
 
+    @ArchTest
     static final ArchRule NO_CYCLES = slices().matching(HOME + "(**)")
             .should()
             .beFreeOfCycles()
             .because("packages that need each other are one package that pretends");
 
+    @ArchTest
     static final ArchRule KAFKA_CLIENT_STAYS = only(
             Set.of("platform", "validator", "embedded", "kafka", "app", "faults"),
             "org.apache.kafka.clients..",
             "io.vertx.kafka..",
             "services see an event log, not Kafka: what a topic guarantees is written down once, in platform");
 
+    @ArchTest
     static final ArchRule STREAMS_STAYS = only(
             Set.of("validator"),
             "org.apache.kafka.streams..",
             "org.rocksdb.RocksDBConfigSetter..",
             "only the validator needs state that is exactly as old as its input");
 
+    @ArchTest
     static final ArchRule BROKER_STAYS = only(
             Set.of("embedded", "kafka"),
             "kafka..",
             "org.apache.kafka.(metadata|server|raft|storage)..",
             "on many machines the broker is somebody else's process, so nothing may lean on having it in ours");
 
+    @ArchTest
     static final ArchRule BIGCHAINDB_STAYS = only(
             Set.of("ledger"),
             "com.bigchaindb..",
             "net.i2p.crypto..",
             "the driver is old and lenient: it is wrapped once, strictly, and the rest knows a Ledger");
 
+    @ArchTest
     static final ArchRule JDBC_STAYS = only(
             Set.of("member", "gateway.journal"),
             "java.sql..",
             "com.zaxxer.hikari..",
             "only what rebuilds a read model, or encrypts a journal, may touch its tables");
 
+    @ArchTest
     static final ArchRule HAPI_STAYS = only(
             Set.of("hapi"),
             "ca.uhn..",
             "org.hl7..",
             "it is large and slow to start: who does not ask for it must be able to run without it");
 
+    @ArchTest
     static final ArchRule ONE_CLOCK = noClasses()
             .that(areOutside("platform"))
             .and(areNoMain())
@@ -150,6 +164,7 @@ final class Rules {
             .accessTargetWhere(calls("reads the clock", Rules::readsTheClock))
             .because("only deadlines may depend on time, and a test must be able to say what time it is");
 
+    @ArchTest
     static final ArchRule ONE_ENVIRONMENT = noClasses()
             .that(areOutside("platform", "processes"))
             .and(areNoMain())
@@ -157,11 +172,13 @@ final class Rules {
             .accessTargetWhere(calls("reads the environment", call -> is(call, System.class, "getenv")))
             .because("settings are read, checked and printed in one place, all errors at once");
 
+    @ArchTest
     static final ArchRule NO_SLEEP = noClasses()
             .should()
             .accessTargetWhere(calls("sleeps", call -> is(call, Thread.class, "sleep")))
             .because("who sleeps guesses; wait for the condition itself or set a timer");
 
+    @ArchTest
     static final ArchRule NO_BLOCKING = noClasses()
             .that(areOutside("app", "faults", "embedded", "processes", "bigchaindb", "kafka", "postgres"))
             .and(areNoMain())
@@ -170,11 +187,13 @@ final class Rules {
             .accessTargetWhere(calls("waits for a future", Rules::blocks))
             .because("a blocked event loop stops every card of an organization, not only the one that waits");
 
+    @ArchTest
     static final ArchRule NO_ABSTRACT_VERTICLE = noClasses()
             .should()
             .beAssignableTo(AbstractVerticle.class)
             .because("VerticleBase starts with a future, AbstractVerticle with a promise that one forgets");
 
+    @ArchTest
     static final ArchRule NAMES_SAY_SOMETHING = noClasses()
             .should()
             .haveNameMatching(".*[a-z](Impl|Utils?|Helper|Manager|DTO|Dto)(\\$.*)?")
@@ -182,6 +201,7 @@ final class Rules {
             .haveNameMatching(".*[.$](Abstract[A-Z].*|Service|Handler)")
             .because("such a name says that something is there, not what it is");
 
+    @ArchTest
     static final ArchRule LOGS_ARE_LOGS = noClasses()
             .that(areOutside("app"))
             .and(areNoMain())

@@ -51,11 +51,6 @@ class EmbeddedNodeTest extends LedgerNodeContract {
         }
 
         @Override
-        public String name() {
-            return "embedded node";
-        }
-
-        @Override
         public List<Node> nodes() {
             return nodes;
         }

@@ -21,7 +21,7 @@ class FourValidatorsIT extends LedgerNodeContract {
 
     @BeforeAll
     static void start() {
-        network = NetworkUnderTest.start("four validators", directory, 4);
+        network = NetworkUnderTest.start(directory, 4);
     }
 
     @AfterAll

@@ -1,6 +1,7 @@
 package health.countersign.bigchaindb;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import health.countersign.ledger.Asset;
 import health.countersign.ledger.Base58;
@@ -15,7 +16,6 @@ import health.countersign.ledger.TransactionBody;
 import health.countersign.ledger.Wallet;
 import io.vertx.core.buffer.Buffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -94,11 +94,7 @@ record Hazard(String name, Buffer content) {
     }
 
     private static byte[] sha3(String text) {
-        try {
-            return MessageDigest.getInstance("SHA3-256").digest(text.getBytes(UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return assertDoesNotThrow(() -> MessageDigest.getInstance("SHA3-256").digest(text.getBytes(UTF_8)));
     }
 
     byte[] json() {

@@ -1,6 +1,7 @@
 package health.countersign.bigchaindb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
@@ -11,6 +12,7 @@ import health.countersign.ledger.LedgerException.LedgerRefused;
 import health.countersign.ledger.LedgerException.LedgerUnknown;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.Wallet;
+import health.countersign.processes.CutWire;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URI;
@@ -27,13 +29,11 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * What holds of every ledger that speaks BigchainDB's language, whatever it is made of. Keys and assets are new each
  * time, so that it can run again on a ledger that lives on.
  */
-@ExtendWith(CaseLines.class)
 public abstract class LedgerNodeContract extends NodeAnswersContract {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final int RACES = 500;
@@ -110,19 +110,20 @@ public abstract class LedgerNodeContract extends NodeAnswersContract {
     @Test
     void aLostAnswerIsUnknownAndTheSameBytesAreCommittedOnce() throws Exception {
         Node node = underTest().nodes().get(0);
-        LossyWire wire = LossyWire.to(vertx, node.api());
-        BigchainDbLedger far = ledger(List.of(new Node(wire.uri(), node.stream())));
+        CutWire wire = CutWire.to(node.api().getPort());
+        BigchainDbLedger far = ledger(List.of(new Node(wire.instead(node.api()), node.stream())));
         Transaction tx = wallet.create("nobody heard the answer");
-        wire.loseAnswers();
+        wire.loseAnswers(true);
 
         Throwable failure = failure(far.post(tx));
 
         assertThat(failure).isInstanceOf(LedgerUnknown.class);
-        wire.mend();
-        Awaitility.await().until(() -> result(far.find(tx.id())).isPresent());
+        wire.loseAnswers(false);
+        await().until(() -> result(far.find(tx.id())).isPresent());
         assertThat(failure(far.post(tx))).isInstanceOf(LedgerUnknown.class);
         assertThat(result(far.heights(tx.id()))).hasSize(1);
         far.close();
+        wire.close();
     }
 
     @Test
@@ -139,9 +140,8 @@ public abstract class LedgerNodeContract extends NodeAnswersContract {
                     last.posting(rivals.get(1).bytes());
 
             bothTaken = one.join().status() == 202 && other.join().status() == 202;
-            Transaction winner = Awaitility.await()
-                    .until(() -> winner(rivals), Optional::isPresent)
-                    .get();
+            Transaction winner =
+                    await().until(() -> winner(rivals), Optional::isPresent).get();
             commit(wallet.transfer(winner, "goes on"));
             assertThat(rivals.stream().filter(this::isCommitted)).containsExactly(winner);
         }
@@ -161,26 +161,28 @@ public abstract class LedgerNodeContract extends NodeAnswersContract {
     @Test
     void whoWasCutOffCatchesUpWithWhatWasMissed() throws Exception {
         Node node = underTest().nodes().get(0);
-        LossyWire wire = LossyWire.to(vertx, node.stream());
-        BigchainDbLedger far = ledger(List.of(new Node(node.api(), wire.uri())));
+        CutWire wire = CutWire.to(node.stream().getPort());
+        BigchainDbLedger far = ledger(List.of(new Node(node.api(), wire.instead(node.stream()))));
         List<Transaction> chain = chain(6);
         commit(chain.get(0));
         List<String> delivered = new CopyOnWriteArrayList<>();
         LaneFollower follower = follow(far, chain.get(0).id(), delivered);
         commit(chain.get(1));
-        Awaitility.await().until(() -> delivered.size() == 2);
+        await().until(() -> delivered.size() == 2);
 
+        wire.refuse(true);
         wire.cut();
         chain.subList(2, 5).forEach(this::commit);
-        wire.mend();
+        wire.refuse(false);
 
-        Awaitility.await().until(() -> delivered.size() == 5);
+        await().until(() -> delivered.size() == 5);
         commit(chain.get(5));
-        Awaitility.await().until(() -> delivered.size() == 6);
+        await().until(() -> delivered.size() == 6);
         assertThat(delivered)
                 .containsExactlyElementsOf(chain.stream().map(Transaction::id).toList());
         follower.close();
         far.close();
+        wire.close();
     }
 
     /** It polls so seldom that it learns of what was missed from being connected again, or not at all. */
@@ -213,8 +215,7 @@ public abstract class LedgerNodeContract extends NodeAnswersContract {
         underTest().restore();
         for (Node node : underTest().nodes()) {
             NodeHttp each = new NodeHttp(node.api());
-            Awaitility.await()
-                    .until(() -> each.get("/api/v1/transactions/" + next.id()).status() == 200);
+            await().until(() -> each.get("/api/v1/transactions/" + next.id()).status() == 200);
         }
     }
 
@@ -232,7 +233,7 @@ public abstract class LedgerNodeContract extends NodeAnswersContract {
                 .as("committed by too few, or by nobody")
                 .isFalse();
         underTest().restoreOne();
-        Awaitility.await().until(() -> {
+        await().until(() -> {
             outcome(ledger.post(tx)).ifPresent(unknown -> assertThat(unknown).isNotInstanceOf(LedgerRefused.class));
             return isCommitted(tx);
         });

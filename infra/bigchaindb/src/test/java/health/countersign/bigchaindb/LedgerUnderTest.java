@@ -7,8 +7,6 @@ import java.util.Optional;
 
 /** A running ledger, of one node or of several that agree, and a hand on its switches. */
 public interface LedgerUnderTest {
-    /** As it is called in what the contract prints. */
-    String name();
 
     /** Where its nodes answer; while some are stopped too. */
     List<Node> nodes();

@@ -8,30 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Real nodes, as processes of this machine. */
-final class NetworkUnderTest implements LedgerUnderTest {
-    private final String name;
-    private final BigchainDbNetwork network;
+record NetworkUnderTest(BigchainDbNetwork network) implements LedgerUnderTest {
 
-    private NetworkUnderTest(String name, BigchainDbNetwork network) {
-        this.name = name;
-        this.network = network;
-    }
-
-    static NetworkUnderTest start(String name, Path directory, int validators) {
+    static NetworkUnderTest start(Path directory, int validators) {
         RealPart.require(NodePrograms.missing());
         NodePrograms programs = NodePrograms.install(System.out::println);
         return new NetworkUnderTest(
-                name,
                 BigchainDbNetwork.start(NetworkSettings.of(directory, validators), programs, System.out::println));
-    }
-
-    BigchainDbNetwork network() {
-        return network;
-    }
-
-    @Override
-    public String name() {
-        return name;
     }
 
     @Override

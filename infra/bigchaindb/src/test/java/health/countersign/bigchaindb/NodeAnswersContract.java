@@ -10,18 +10,15 @@ import health.countersign.ledger.LedgerVector;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.Wallet;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.WebSocketClient;
+import io.vertx.core.http.WebSocketConnectOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.WebSocket;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -215,12 +212,12 @@ abstract class NodeAnswersContract extends LedgerContract {
     }
 
     @Test
-    void anEventNamesHeightAssetAndTransactionAndComesOnce() throws Exception {
+    void anEventNamesHeightAssetAndTransactionAndComesOnce() {
         List<JsonObject> events = new CopyOnWriteArrayList<>();
-        WebSocket socket = HttpClient.newHttpClient()
-                .newWebSocketBuilder()
-                .buildAsync(streamOfTheFirstNode(), new Events(events))
-                .get(20, TimeUnit.SECONDS);
+        WebSocketClient client = vertx().createWebSocketClient();
+        result(client.connect(new WebSocketConnectOptions()
+                        .setAbsoluteURI(streamOfTheFirstNode().toString()))
+                .onSuccess(socket -> socket.textMessageHandler(text -> events.add(new JsonObject(text)))));
         Transaction genesis = wallet.create("told");
         Transaction next = wallet.transfer(genesis, "told too");
 
@@ -228,7 +225,7 @@ abstract class NodeAnswersContract extends LedgerContract {
 
         await().until(() -> ofAsset(events, genesis).size() == 2);
         assertThat(ofAsset(events, genesis)).containsExactly(event(genesis), event(next));
-        socket.abort();
+        result(client.close());
     }
 
     /** Others may use the same ledger. */
@@ -253,11 +250,8 @@ abstract class NodeAnswersContract extends LedgerContract {
         }
     }
 
-    /** Waits until every node has it that the ledger is asked of. */
-    protected final void awaitCommitted(Transaction... transactions) {
-        Arrays.asList(transactions)
-                .forEach(
-                        tx -> await().until(() -> result(ledger().find(tx.id())).isPresent()));
+    private void awaitCommitted(Transaction tx) {
+        await().until(() -> result(ledger().find(tx.id())).isPresent());
     }
 
     private Stream<String> ids(String path) {
@@ -270,26 +264,5 @@ abstract class NodeAnswersContract extends LedgerContract {
 
     private static JsonObject json(Transaction tx) {
         return new JsonObject(Buffer.buffer(tx.bytes()));
-    }
-
-    /** Each text is one event; a long one may come in pieces. */
-    private static final class Events implements WebSocket.Listener {
-        private final List<JsonObject> events;
-        private final StringBuilder text = new StringBuilder();
-
-        Events(List<JsonObject> events) {
-            this.events = events;
-        }
-
-        @Override
-        public CompletionStage<?> onText(WebSocket socket, CharSequence piece, boolean last) {
-            text.append(piece);
-            if (last) {
-                events.add(new JsonObject(text.toString()));
-                text.setLength(0);
-            }
-            socket.request(1);
-            return null;
-        }
     }
 }

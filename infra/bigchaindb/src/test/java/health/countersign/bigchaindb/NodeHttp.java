@@ -2,13 +2,10 @@ package health.countersign.bigchaindb;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Base64;
@@ -46,12 +43,11 @@ final class NodeHttp {
     }
 
     CompletableFuture<Answer> posting(byte[] json) {
-        return client.sendAsync(post("/api/v1/transactions?mode=sync", json), BodyHandlers.ofString())
-                .thenApply(NodeHttp::answer);
+        return send(post("/api/v1/transactions?mode=sync", json));
     }
 
     Answer post(byte[] json) {
-        return send(post("/api/v1/transactions?mode=sync", json));
+        return posting(json).join();
     }
 
     /** What Tendermint itself says of a transaction that nobody looked at: 0 if it took it. */
@@ -61,12 +57,13 @@ final class NodeHttp {
                 .put("id", "contract")
                 .put("method", "broadcast_tx_sync")
                 .put("params", new JsonArray().add(Base64.getEncoder().encodeToString(json)));
-        Answer answer = send(post("/", call.toBuffer().getBytes()));
+        Answer answer = send(post("/", call.toBuffer().getBytes())).join();
         return new JsonObject(answer.body()).getJsonObject("result").getInteger("code");
     }
 
     Answer get(String path) {
-        return send(HttpRequest.newBuilder(node.resolve(path)).timeout(PATIENCE).build());
+        return send(HttpRequest.newBuilder(node.resolve(path)).timeout(PATIENCE).build())
+                .join();
     }
 
     JsonArray array(String path) {
@@ -85,18 +82,8 @@ final class NodeHttp {
                 .build();
     }
 
-    private Answer send(HttpRequest request) {
-        try {
-            return answer(client.send(request, BodyHandlers.ofString()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static Answer answer(HttpResponse<String> response) {
-        return new Answer(response.statusCode(), response.body());
+    private CompletableFuture<Answer> send(HttpRequest request) {
+        return client.sendAsync(request, BodyHandlers.ofString())
+                .thenApply(response -> new Answer(response.statusCode(), response.body()));
     }
 }

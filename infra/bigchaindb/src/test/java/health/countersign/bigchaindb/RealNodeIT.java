@@ -7,10 +7,14 @@ import com.bigchaindb.api.BlocksApi;
 import com.bigchaindb.api.OutputsApi;
 import com.bigchaindb.api.TransactionsApi;
 import com.bigchaindb.api.ValidatorsApi;
+import com.bigchaindb.builders.BigchainDbConfigBuilder;
+import health.countersign.ledger.Driver;
+import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.Wallet;
 import health.countersign.processes.LongCampaign;
 import health.countersign.processes.OwnProcess;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +39,7 @@ class RealNodeIT extends LedgerNodeContract {
 
     @BeforeAll
     static void start() {
-        node = NetworkUnderTest.start("one real node", directory, 1);
+        node = NetworkUnderTest.start(directory, 1);
     }
 
     @AfterAll
@@ -50,12 +54,12 @@ class RealNodeIT extends LedgerNodeContract {
 
     @Test
     void whatTheOfficialDriverSendsIsCommittedAndReadByIt() throws Exception {
-        Driver driver = new Driver(node.nodes().get(0).api());
+        BigchainDbConfigBuilder.baseUrl(node.nodes().get(0).api().toString()).setup();
+        Driver driver = new Driver(Ed25519.newSeed());
 
-        String genesis = driver.create("hello").getId();
-        Transaction created = awaitFound(genesis);
-        String next = driver.transfer(genesis, "again").getId();
-        Transaction transferred = awaitFound(next);
+        Transaction created = send(driver.create("hello"));
+        Transaction transferred = send(driver.transfer(created.id(), "again"));
+        String next = transferred.id();
 
         assertThat(transferred.assetId()).isEqualTo(created.id());
         assertThat(transferred.metadata()).containsEntry("says", "again");
@@ -121,6 +125,11 @@ class RealNodeIT extends LedgerNodeContract {
     /** One follows each transaction. What is not there yet is made after the next start, and has steps, too. */
     private static void awaitEmptyBlock(NodeHttp tendermint) {
         await().until(() -> EMPTY.matcher(tendermint.get("/block").body()).find());
+    }
+
+    private Transaction send(com.bigchaindb.model.Transaction built) throws IOException {
+        TransactionsApi.sendTransaction(built);
+        return awaitFound(built.getId());
     }
 
     private Transaction awaitFound(String id) {

@@ -36,10 +36,6 @@ class ContainerNodeIT extends LedgerNodeContract {
     }
 
     private static final class OneContainer implements LedgerUnderTest {
-        @Override
-        public String name() {
-            return "the node as a container";
-        }
 
         @Override
         public List<Node> nodes() {

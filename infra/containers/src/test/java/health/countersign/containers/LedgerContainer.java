@@ -53,27 +53,18 @@ final class LedgerContainer extends GenericContainer<LedgerContainer> {
     /** Starts it again where it was, and waits until it answers. */
     void startAgain() {
         Engine.client().startContainerCmd(getContainerId()).exec();
-        await().atMost(Engine.START).until(this::answers);
+        HttpRequest validators = HttpRequest.newBuilder(uri("http", API).resolve("/api/v1/validators"))
+                .build();
+        await().atMost(Engine.START)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> HttpClient.newHttpClient()
+                        .send(validators, BodyHandlers.ofString())
+                        .body()
+                        .contains("public_key"));
     }
 
     boolean isAlive() {
         return Boolean.TRUE.equals(getCurrentContainerInfo().getState().getRunning());
-    }
-
-    private boolean answers() {
-        try {
-            HttpRequest validators = HttpRequest.newBuilder(uri("http", API).resolve("/api/v1/validators"))
-                    .build();
-            return HttpClient.newHttpClient()
-                    .send(validators, BodyHandlers.ofString())
-                    .body()
-                    .contains("public_key");
-        } catch (IOException notYet) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 
     /** On a port that stays the same when it is started again. */

@@ -12,12 +12,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -79,11 +79,7 @@ class FaultsIT {
     private void deleteCluster() throws IOException {
         Path cluster = directory.resolve("consortium-1-cluster");
         assertThat(cluster).isDirectory();
-        try (Stream<Path> all = Files.walk(cluster)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        }
+        PathUtils.deleteDirectory(cluster);
     }
 
     private Set<Long> judged() throws IOException {

@@ -7,14 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import health.countersign.domain.Event;
 import health.countersign.platform.access.AccessPlan;
 import health.countersign.platform.access.AccessRights;
 import health.countersign.platform.access.Principal;
 import health.countersign.platform.access.Principal.Part;
 import health.countersign.platform.log.AccessDenial;
+import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
-import health.countersign.platform.log.Topics;
 import health.countersign.platform.table.SharedTable;
 import health.countersign.validator.Members;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -67,8 +68,7 @@ class AccessIT {
         try (var producer = brokers.producer(north(part), Map.of())) {
             for (Topic topic : Topic.values()) {
                 try {
-                    producer.send(new ProducerRecord<>(topic.wire(), 0, new byte[] {'k'}, ThreeBrokers.record(0)))
-                            .get();
+                    producer.send(tick(topic)).get();
                     written.add(topic);
                 } catch (ExecutionException e) {
                     assertThat(e.getCause()).isInstanceOf(TopicAuthorizationException.class);
@@ -88,8 +88,7 @@ class AccessIT {
         for (Topic topic : Topic.values()) {
             try (var operator = brokers.producer(KafkaCluster.OPERATOR, Map.of());
                     var consumer = consumer(brokers, north(part), Optional.empty())) {
-                operator.send(new ProducerRecord<>(topic.wire(), 0, new byte[] {'k'}, ThreeBrokers.record(0)))
-                        .get();
+                operator.send(tick(topic)).get();
                 TopicPartition lane = new TopicPartition(topic.wire(), 0);
                 consumer.assign(List.of(lane));
                 consumer.seekToBeginning(List.of(lane));
@@ -158,7 +157,7 @@ class AccessIT {
     @Test
     void aServiceThatMayNotMakeTopicsFindsThemAsTheyMustBe(ThreeBrokers brokers) {
         for (Part part : List.of(Part.MEMBER, Part.VALIDATOR, Part.NOTIFICATION)) {
-            await(Topics.create(brokers.vertx(), brokers.settings(north(part)), ThreeBrokers.LANES));
+            await(brokers.createTopics(brokers.settings(north(part))));
         }
     }
 
@@ -171,10 +170,10 @@ class AccessIT {
                     .all()
                     .get();
 
-            await(Topics.create(brokers.vertx(), brokers.settings(north(Part.MEMBER)), ThreeBrokers.LANES));
+            await(brokers.createTopics(brokers.settings(north(Part.MEMBER))));
             assertThat(compression(admin, answers)).isEqualTo("producer");
 
-            await(Topics.create(brokers.vertx(), brokers.settings(KafkaCluster.OPERATOR), ThreeBrokers.LANES));
+            await(brokers.createTopics(brokers.settings(KafkaCluster.OPERATOR)));
             until(() -> compression(admin, answers).equals("uncompressed"));
         }
     }
@@ -193,7 +192,7 @@ class AccessIT {
                     .get();
 
             until(() -> !await(log.usable(Topic.KEYS)));
-            await(Topics.create(brokers.vertx(), member, ThreeBrokers.LANES));
+            await(brokers.createTopics(member));
         } finally {
             await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokers.PLAN, Set.of()));
         }
@@ -214,8 +213,7 @@ class AccessIT {
     void aPrincipalThatIsNotOnTheListIsToldThatTopicsAreMissingAndWhoMakesThem(ThreeBrokers brokers) {
         Principal stranger = new Principal("stranger", Part.MEMBER);
 
-        Throwable failure =
-                ThreeBrokers.failure(Topics.create(brokers.vertx(), brokers.settings(stranger), ThreeBrokers.LANES));
+        Throwable failure = ThreeBrokers.failure(brokers.createTopics(brokers.settings(stranger)));
 
         assertThat(failure)
                 .isInstanceOf(IllegalStateException.class)
@@ -241,7 +239,7 @@ class AccessIT {
                         .toList(),
                 ThreeBrokers.APPLICATION);
         await(AccessRights.apply(brokers.vertx(), operator, with, Set.of("guest")));
-        var record = new ProducerRecord<>(Topic.SEALS.wire(), 0, new byte[] {'k'}, ThreeBrokers.record(0));
+        var record = tick(Topic.SEALS);
         try (var producer = brokers.producer(guest, Map.of())) {
             producer.send(record).get();
 
@@ -255,7 +253,7 @@ class AccessIT {
     void whoWasShutOutStaysOutUntilTheOperatorSaysOtherwise(ThreeBrokers brokers) throws Exception {
         var operator = brokers.settings(KafkaCluster.OPERATOR);
         Principal south = new Principal(Members.SOUTH.value(), Part.MEMBER);
-        var record = new ProducerRecord<>(Topic.SEALS.wire(), 0, new byte[] {'k'}, ThreeBrokers.record(0));
+        var record = tick(Topic.SEALS);
         var all = new AccessControlEntryFilter(south.kafka(), null, AclOperation.ANY, AclPermissionType.ANY);
         try (Admin admin = Admin.create(brokers.cluster().properties(KafkaCluster.OPERATOR));
                 var producer = brokers.producer(south, Map.of())) {
@@ -286,5 +284,9 @@ class AccessIT {
         group.ifPresent(name -> config.put("group.id", name));
         config.put("enable.auto.commit", false);
         return new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    private static ProducerRecord<byte[], byte[]> tick(Topic topic) {
+        return new ProducerRecord<>(topic.wire(), 0, new byte[] {'k'}, EventCodec.encode(List.of(new Event.Ticked(0))));
     }
 }

@@ -13,7 +13,6 @@ import health.countersign.platform.access.Principal.Part;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topic;
-import health.countersign.platform.log.Topics;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
 import health.countersign.processes.LongCampaign;
@@ -125,7 +124,7 @@ class CertificateIT {
                 "ssl.truststore.location",
                 brokers.cluster().authority().trusted().toString());
 
-        Throwable failure = failure(Topics.create(brokers.vertx(), brokers.as(transport), ThreeBrokers.LANES));
+        Throwable failure = failure(brokers.createTopics(brokers.as(transport)));
 
         assertThat(failure)
                 .hasMessageStartingWith("Kafka rejected our credentials (")
@@ -137,7 +136,7 @@ class CertificateIT {
         Map<String, String> transport = new HashMap<>(brokers.cluster().clientSettings(CLINIC));
         transport.keySet().removeIf(name -> name.startsWith("ssl.keystore"));
 
-        Throwable failure = failure(Topics.create(brokers.vertx(), brokers.as(transport), ThreeBrokers.LANES));
+        Throwable failure = failure(brokers.createTopics(brokers.as(transport)));
 
         assertThat(failure)
                 .hasMessageStartingWith("Kafka rejected our credentials (")
@@ -150,7 +149,7 @@ class CertificateIT {
         Map<String, String> transport = new HashMap<>(brokers.cluster().clientSettings(CLINIC));
         transport.put("ssl.truststore.location", other.trusted().toString());
 
-        Throwable failure = failure(Topics.create(brokers.vertx(), brokers.as(transport), ThreeBrokers.LANES));
+        Throwable failure = failure(brokers.createTopics(brokers.as(transport)));
 
         assertThat(failure).hasMessageStartingWith("Kafka rejected our credentials (");
     }

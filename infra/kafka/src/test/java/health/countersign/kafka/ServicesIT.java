@@ -84,6 +84,15 @@ class ServicesIT {
                 .anyMatch(event -> event instanceof BatchSealed);
     }
 
+    @Test
+    void aClusterIsFoundAgainThroughItsDirectory(ThreeBrokers brokers) {
+        KafkaCluster found = KafkaCluster.find(brokers.directory()).orElseThrow();
+
+        assertThat(found.bootstrapServers()).isEqualTo(brokers.cluster().bootstrapServers());
+        assertThat(found.brokers()).containsExactly(1, 2, 3).allMatch(found::isRunning);
+        assertThat(found.controller()).isBetween(1, 3);
+    }
+
     static Topology topology(Members members) {
         return members.topology(Settings.of(LanePace.class, Map.of()), new LaneBoard(new SimpleMeterRegistry()));
     }

@@ -1,16 +1,15 @@
 package health.countersign.kafka;
 
 import static health.countersign.processes.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.domain.Event;
-import health.countersign.domain.Event.Ticked;
 import health.countersign.platform.access.AccessPlan;
 import health.countersign.platform.access.AccessRights;
 import health.countersign.platform.access.Principal;
 import health.countersign.platform.access.Principal.Part;
-import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topics;
+import health.countersign.platform.settings.Settings;
 import health.countersign.validator.Members;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -18,12 +17,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
+import org.apache.commons.io.function.Uncheck;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -60,11 +58,7 @@ final class ThreeBrokers implements ParameterResolver, AutoCloseable {
     }
 
     private ThreeBrokers start() {
-        try {
-            directory = Files.createTempDirectory("three-brokers");
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        directory = Uncheck.get(() -> Files.createTempDirectory("three-brokers"));
         vertx = Vertx.vertx();
         cluster = KafkaCluster.start(ClusterSettings.in(directory, 3));
         try {
@@ -81,6 +75,10 @@ final class ThreeBrokers implements ParameterResolver, AutoCloseable {
         return cluster;
     }
 
+    Path directory() {
+        return directory;
+    }
+
     Vertx vertx() {
         return vertx;
     }
@@ -92,17 +90,13 @@ final class ThreeBrokers implements ParameterResolver, AutoCloseable {
 
     /** The same for somebody who shows something else. */
     KafkaSettings as(Map<String, String> transport) {
-        KafkaSettings base = KafkaSettings.at(cluster.bootstrapServers());
-        return new KafkaSettings(
-                        base.bootstrapServers(),
-                        cluster.brokers().size(),
-                        base.retention(),
-                        base.linger(),
-                        base.fetchWait(),
-                        base.gather(),
-                        base.commitInterval(),
-                        base.deliveryTimeout(),
-                        Map.of())
+        return Settings.of(
+                        KafkaSettings.class,
+                        Map.of(
+                                "bootstrap-servers",
+                                cluster.bootstrapServers(),
+                                "replication",
+                                cluster.brokers().size()))
                 .as(transport);
     }
 
@@ -119,9 +113,9 @@ final class ThreeBrokers implements ParameterResolver, AutoCloseable {
         return new Principal(Members.NORTH.value(), part);
     }
 
-    /** A record that says as little as one can. */
-    static byte[] record(int lane) {
-        return EventCodec.encode(List.<Event>of(new Ticked(lane)));
+    /** As a program with these settings does at its start. */
+    Future<?> createTopics(KafkaSettings settings) {
+        return Topics.create(vertx, settings, LANES);
     }
 
     /** Why a future failed. */
@@ -132,11 +126,8 @@ final class ThreeBrokers implements ParameterResolver, AutoCloseable {
     @Override
     public void close() throws IOException {
         await(vertx.close());
-        cluster.brokers().forEach(cluster::kill);
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        cluster.stop();
+        assertThat(cluster.brokers()).noneMatch(cluster::isRunning);
+        PathUtils.deleteDirectory(directory);
     }
 }

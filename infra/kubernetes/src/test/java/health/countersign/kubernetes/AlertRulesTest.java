@@ -65,10 +65,6 @@ class AlertRulesTest {
     }
 
     private static JsonNode only(List<KubernetesObject> objects, String kind) {
-        return objects.stream()
-                .filter(object -> object.kind().equals(kind))
-                .findFirst()
-                .orElseThrow()
-                .tree();
+        return Chart.ofKind(objects, kind).findFirst().orElseThrow().tree();
     }
 }

@@ -1,5 +1,7 @@
 package health.countersign.kubernetes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,6 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /** The chart of this project, rendered in this JVM. */
 final class Chart {
@@ -72,25 +76,16 @@ final class Chart {
     }
 
     static ObjectNode tree(Path yaml) {
-        try {
-            return (ObjectNode) YAML.readTree(Files.readAllBytes(yaml));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return (ObjectNode) Uncheck.get(() -> YAML.readTree(Files.readAllBytes(yaml)));
     }
 
     private static Path copyTo(Path directory, UnaryOperator<String> change) {
         Path copy = directory.resolve("countersign");
-        try {
-            for (Path file : files(DIRECTORY)) {
-                Path target = copy.resolve(DIRECTORY.relativize(file));
-                Files.createDirectories(target.getParent());
-                Files.writeString(target, change.apply(Files.readString(file)));
-            }
-            return copy;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        for (Path file : files(DIRECTORY)) {
+            Path target = copy.resolve(DIRECTORY.relativize(file));
+            Uncheck.run(() -> FileUtils.write(target.toFile(), change.apply(Files.readString(file)), UTF_8));
         }
+        return copy;
     }
 
     private static JsonNode overlay(JsonNode base, JsonNode over) {
@@ -105,10 +100,12 @@ final class Chart {
     }
 
     private static List<Path> files(Path directory) {
-        try (Stream<Path> all = Files.walk(directory)) {
+        try (Stream<Path> all = Uncheck.get(() -> Files.walk(directory))) {
             return all.filter(Files::isRegularFile).sorted().toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
+    }
+
+    static Stream<KubernetesObject> ofKind(List<KubernetesObject> objects, String... kinds) {
+        return objects.stream().filter(object -> List.of(kinds).contains(object.kind()));
     }
 }

@@ -2,6 +2,7 @@ package health.countersign.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -187,9 +188,8 @@ class ChartSettingsTest {
     }
 
     private static List<KubernetesObject> programs(List<KubernetesObject> release) {
-        List<KubernetesObject> programs = release.stream()
-                .filter(object -> Set.of("Deployment", "StatefulSet").contains(object.kind()))
-                .toList();
+        List<KubernetesObject> programs =
+                Chart.ofKind(release, "Deployment", "StatefulSet").toList();
         assertThat(programs).isNotEmpty();
         return programs;
     }
@@ -227,11 +227,7 @@ class ChartSettingsTest {
     }
 
     private static Object part(Record record, RecordComponent component) {
-        try {
-            component.getAccessor().setAccessible(true);
-            return component.getAccessor().invoke(record);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
+        component.getAccessor().setAccessible(true);
+        return assertDoesNotThrow(() -> component.getAccessor().invoke(record));
     }
 }

@@ -53,8 +53,7 @@ class ChartTest {
 
     @Test
     void aMisspeltFieldOfAnObjectIsNoticed() {
-        KubernetesObject deployment = Chart.render(Chart.values("hospital")).stream()
-                .filter(object -> object.kind().equals("Deployment"))
+        KubernetesObject deployment = Chart.ofKind(Chart.render(Chart.values("hospital")), "Deployment")
                 .findAny()
                 .orElseThrow();
         JsonNode probe = deployment.tree().findValue("readinessProbe");
@@ -86,8 +85,7 @@ class ChartTest {
     @MethodSource("valuesFiles")
     void noPodIsLeftOutOfTheNetworkPolicyThatDeniesEverything(Path values) {
         List<KubernetesObject> objects = Chart.render(values);
-        KubernetesObject denial = objects.stream()
-                .filter(object -> object.kind().equals("NetworkPolicy"))
+        KubernetesObject denial = Chart.ofKind(objects, "NetworkPolicy")
                 .filter(object -> object.name().equals(Chart.RELEASE))
                 .findAny()
                 .orElseThrow();
@@ -153,8 +151,7 @@ class ChartTest {
     }
 
     private static String traffic(List<KubernetesObject> objects, String program, String direction) {
-        return objects.stream()
-                .filter(object -> object.kind().equals("NetworkPolicy"))
+        return Chart.ofKind(objects, "NetworkPolicy")
                 .filter(object -> object.name().equals(program))
                 .map(policy -> policy.spec().path(direction).toString())
                 .collect(Collectors.joining());
@@ -275,8 +272,7 @@ class ChartTest {
     }
 
     private Map<String, String> backendProtocols(ObjectNode values) throws IOException {
-        return Chart.render(values, scratch.resolve("values.yaml")).stream()
-                .filter(object -> object.kind().equals("Ingress"))
+        return Chart.ofKind(Chart.render(values, scratch.resolve("values.yaml")), "Ingress")
                 .collect(Collectors.toMap(
                         KubernetesObject::name,
                         object -> object.tree()

@@ -1,18 +1,18 @@
 package health.countersign.kubernetes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import health.countersign.processes.Command;
+import health.countersign.processes.ProcessFailedException;
 import health.countersign.processes.Programs;
 import health.countersign.processes.RealPart;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -57,7 +57,7 @@ record Cluster(String namespace) {
     String helm(String... arguments) {
         try {
             return run("helm", "", arguments);
-        } catch (IllegalStateException failed) {
+        } catch (ProcessFailedException failed) {
             throw new IllegalStateException(failed.getMessage() + "\n" + state(), failed);
         }
     }
@@ -76,23 +76,6 @@ record Cluster(String namespace) {
     private String run(String program, String input, String... arguments) {
         List<String> command = new ArrayList<>(List.of(program, "--namespace", namespace));
         command.addAll(Arrays.asList(arguments));
-        try {
-            Path in = Files.writeString(Files.createTempFile("input", ".txt"), input);
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectInput(in.toFile())
-                    .start();
-            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-            Files.delete(in);
-            if (process.waitFor() != 0) {
-                throw new IllegalStateException(String.join(" ", command) + "\n" + output);
-            }
-            return output;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+        return Command.run(Path.of("."), Map.of(), command, input);
     }
 }

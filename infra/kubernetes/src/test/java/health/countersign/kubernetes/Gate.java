@@ -19,17 +19,9 @@ import java.util.stream.IntStream;
  * Ports of this machine that lead to Services. What kubectl forwards to is always one pod: here that pod is a gate
  * which asks for the Service anew with each connection, as any caller in the cluster does.
  */
-final class Gate implements AutoCloseable {
+record Gate(OwnProcess forward, Map<String, Integer> ports) implements AutoCloseable {
     private static final int FIRST_PORT = 8001;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-
-    private final OwnProcess forward;
-    private final Map<String, Integer> ports;
-
-    private Gate(OwnProcess forward, Map<String, Integer> ports) {
-        this.forward = forward;
-        this.ports = ports;
-    }
 
     /** Opens a way to each {@code service:port}. */
     static Gate open(Cluster cluster, List<String> services, Path directory) {

@@ -1,12 +1,9 @@
 package health.countersign.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.CountersignMain;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.domain.OrganizationId;
-import health.countersign.processes.JavaProgram;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -16,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
 
 /** A consortium of three on a cluster: its document and keys, the backbone of test images, and the chart's release. */
 final class Installation {
@@ -118,21 +116,9 @@ final class Installation {
         cluster.kubectl("wait", "job/on-node", "--for=condition=Complete", "--timeout=" + PATIENCE);
     }
 
-    private void found() throws IOException, InterruptedException, URISyntaxException {
+    private void found() throws IOException, URISyntaxException {
         Path agreement = Path.of(found("agreement.json").toURI());
-        Process init = new ProcessBuilder(JavaProgram.command(
-                        CountersignMain.class.getName(),
-                        List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"),
-                        List.of(
-                                "consortium",
-                                "init",
-                                files.directory().toString(),
-                                "--consortium",
-                                agreement.toString())))
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(init.getInputStream().readAllBytes(), UTF_8);
-        assertThat(init.waitFor()).as(said).isZero();
+        Operator.run(List.of("consortium", "init", files.directory().toString(), "--consortium", agreement.toString()));
         // The chart writes the settings. These name ports of this machine, which commands would ask.
         try (Stream<Path> all = Files.walk(files.organizations())) {
             for (Path settings :
@@ -164,9 +150,7 @@ final class Installation {
     }
 
     private static String resource(String name) throws IOException {
-        try (var stream = found(name).openStream()) {
-            return new String(stream.readAllBytes(), UTF_8);
-        }
+        return IOUtils.toString(found(name), UTF_8);
     }
 
     private static URL found(String name) {

@@ -69,6 +69,11 @@ record Operator(Cluster cluster, ConsortiumFiles files, OrganizationId organizat
         all.addAll(arguments);
         all.addAll(List.of(
                 "--dir", files.directory().toString(), "--as", organization.value(), "--url", service.toString()));
+        return run(all);
+    }
+
+    /** Runs a command of the product, which must succeed. */
+    static String run(List<String> all) {
         StringWriter said = new StringWriter();
         CommandLine line = CountersignMain.commandLine();
         line.setOut(new PrintWriter(said));

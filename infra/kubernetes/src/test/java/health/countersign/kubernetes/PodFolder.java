@@ -36,8 +36,7 @@ record PodFolder(KubernetesObject program, List<KubernetesObject> release) {
     }
 
     private Iterable<Map.Entry<String, JsonNode>> data(String configMap) {
-        return release.stream()
-                .filter(object -> object.kind().equals("ConfigMap"))
+        return Chart.ofKind(release, "ConfigMap")
                 .filter(object -> object.name().equals(configMap))
                 .findAny()
                 .orElseThrow()

@@ -22,8 +22,6 @@ class CreateTopicsIT {
     @TempDir
     private Path directory;
 
-    private Said said;
-
     @AutoClose
     private EmbeddedBroker broker;
 
@@ -35,35 +33,30 @@ class CreateTopicsIT {
 
     @Test
     void whatIsMissingIsMadeAndAgainNothingChanges() throws Exception {
-        assertThat(create(broker.bootstrapServers(), "")).as(said.text()).isEqualTo(Exit.OK);
-        assertThat(create(broker.bootstrapServers(), "")).as(said.text()).isEqualTo(Exit.OK);
+        create("").ok();
 
-        assertThat(said.text().lines())
+        assertThat(create("").ok().lines())
                 .containsAll(Arrays.stream(Topic.values()).map(Topic::wire).toList());
     }
 
     @Test
     void aTopicThatIsNotAsItMustBeIsNamed() throws Exception {
-        create(broker.bootstrapServers(), "");
+        create("");
 
-        assertThat(create(broker.bootstrapServers(), "replication: 3")).isEqualTo(Exit.NO);
-
-        assertThat(said.text()).contains(Topic.PROPOSALS.wire() + " has 1 replicas, not 3");
+        create("replication: 3").is(Exit.NO, Topic.PROPOSALS.wire() + " has 1 replicas, not 3");
     }
 
     @Test
     void aSettingThatNobodyKnowsIsNamed() throws Exception {
-        assertThat(create(broker.bootstrapServers(), "replicas: 3")).isEqualTo(Exit.USAGE);
-
-        assertThat(said.text()).contains("'kafka.replicas' in the file is not known");
+        create("replicas: 3").is(Exit.USAGE, "'kafka.replicas' in the file is not known");
     }
 
-    private int create(String brokers, String more) throws Exception {
+    private Said create(String more) throws Exception {
         Path settings = directory.resolve("operator.yaml");
         Files.writeString(
                 settings,
-                "consortium: consortium.json%nkafka:%n  bootstrap-servers: [\"%s\"]%n  %s%n".formatted(brokers, more));
-        said = Said.by("topics", "create", "--settings", settings.toString());
-        return said.exit();
+                "consortium: consortium.json%nkafka:%n  bootstrap-servers: [\"%s\"]%n  %s%n"
+                        .formatted(broker.bootstrapServers(), more));
+        return Said.by("topics", "create", "--settings", settings.toString());
     }
 }

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,13 +68,7 @@ class FoundedApartIT {
                         .formatted(id, id, id, port)));
         Said draft = succeed(
                 "consortium draft --id valley --out @founding.json @lab/lab.member.json @ward/ward.member.json");
-        String agreed = " --fingerprint "
-                + Pattern.compile("[0-9a-f]{64}")
-                        .matcher(draft.text())
-                        .results()
-                        .findFirst()
-                        .orElseThrow()
-                        .group();
+        String agreed = " --fingerprint " + draft.fingerprint();
         succeed("consortium sign @ward @founding.json" + agreed);
         succeed("consortium sign @lab @ward/founding.json" + agreed);
         succeed("consortium sign @ward @lab/founding.json" + agreed);

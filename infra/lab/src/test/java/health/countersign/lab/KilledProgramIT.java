@@ -19,6 +19,7 @@ import health.countersign.client.ProblemException;
 import health.countersign.client.Subscription;
 import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
+import health.countersign.processes.ChildProgram;
 import health.countersign.processes.LongCampaign;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -53,11 +54,11 @@ class KilledProgramIT {
     @Test
     void nothingAcknowledgedIsLostAndNothingIsCommittedTwice() throws Exception {
         ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
-        Path output = directory.resolve("output");
+
         Told before = new Told();
         String killedCard;
         String cardBefore;
-        try (LaptopChild program = LaptopChild.start(files, output);
+        try (ChildProgram program = up(files);
                 Visit visit = new Visit(files)) {
             requireAmended(visit);
             EventStream stream = follow(files, visit, "start", before);
@@ -72,10 +73,10 @@ class KilledProgramIT {
 
         Map<String, String> taken = new HashMap<>(acknowledged);
         Told after = new Told();
-        try (LaptopChild program = LaptopChild.start(files, output);
+        try (ChildProgram program = up(files);
                 Visit visit = new Visit(files)) {
             EventStream stream = follow(files, visit, before.cursor(), after);
-            assertThat(program.isAlive()).isTrue();
+            assertThat(program.process().isAlive()).isTrue();
             until(() -> allCommitted(visit.clients(), taken));
             until(() -> after.and(before).containsAll(taken.keySet()));
 
@@ -89,6 +90,18 @@ class KilledProgramIT {
             assertThat(commitsOnceMore(visit.clients(), killedCard)).isTrue();
             stream.close();
         }
+    }
+
+    private ChildProgram up(ConsortiumFiles files) {
+        ChildProgram program = ChildProgram.start(
+                directory,
+                LabMain.class,
+                "up",
+                "--free-ports",
+                "--dir",
+                files.directory().toString());
+        program.said("up after");
+        return program;
     }
 
     private static EventStream follow(ConsortiumFiles files, Visit visit, String from, Told told) {

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.CountersignMain;
 import health.countersign.app.command.HelpTextTest;
+import health.countersign.app.command.Said;
 import health.countersign.app.console.Exit;
 import health.countersign.app.console.LogFile;
 import health.countersign.embedded.DirectoryLock;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,15 +15,14 @@ import picocli.CommandLine;
 
 /** The command line in a checkout and in the archive, whose help texts are as good as the product's. */
 class LabMainTest extends HelpTextTest {
-    private final StringWriter err = new StringWriter();
 
     @Override
     protected CommandLine program() {
         return LabMain.commandLine();
     }
 
-    private int run(String... arguments) {
-        return program().setErr(new PrintWriter(err)).execute(arguments);
+    private Said run(String... arguments) {
+        return Said.by(program(), arguments);
     }
 
     @Test
@@ -35,35 +33,33 @@ class LabMainTest extends HelpTextTest {
 
     @Test
     void aDirectoryWithoutConsortiumCanGetOne(@TempDir Path directory) {
-        assertThat(run("card", "x", "--dir", directory.toString())).isEqualTo(Exit.UNREACHABLE);
-        assertThat(err.toString()).contains("or start one there: countersign up --dir " + directory);
+        run("card", "x", "--dir", directory.toString())
+                .is(Exit.UNREACHABLE, "or start one there: countersign up --dir " + directory);
     }
 
     @Test
     void loadRefusesANumberOfOrganizationsThatItCannotStart() {
-        assertThat(run("load", "--organizations", "4")).isEqualTo(Exit.USAGE);
-        assertThat(run("load", "--organizations", "60", "--dir", "data")).isEqualTo(Exit.USAGE);
-        assertThat(err.toString()).contains("5 to 400 organizations", "either --organizations or --dir");
+        run("load", "--organizations", "4").is(Exit.USAGE, "5 to 400 organizations");
+        run("load", "--organizations", "60", "--dir", "data").is(Exit.USAGE, "either --organizations or --dir");
     }
 
     @Test
     void demoRefusesADirectoryWithoutBundles(@TempDir Path directory) {
-        assertThat(run("demo", "--input", directory.toString())).isEqualTo(Exit.USAGE);
-        assertThat(err.toString()).contains("no FHIR bundles");
+        run("demo", "--input", directory.toString()).is(Exit.USAGE, "no FHIR bundles");
     }
 
     @Test
     void aPartThatCannotStartSaysWhyInOneSentence(@TempDir Path directory) {
         DirectoryLock other = DirectoryLock.of(directory);
         try {
-            assertThat(run("up", "--processes", "--free-ports", "--dir", directory.toString()))
-                    .isEqualTo(Exit.UNREACHABLE);
+            Said said = run("up", "--processes", "--free-ports", "--dir", directory.toString());
+
+            assertThat(said.is(Exit.UNREACHABLE).text())
+                    .startsWith("countersign: " + directory + " is in use")
+                    .hasLineCount(1);
         } finally {
             other.close();
             LogFile.quiet(false);
         }
-        assertThat(err.toString())
-                .startsWith("countersign: " + directory + " is in use")
-                .hasLineCount(1);
     }
 }

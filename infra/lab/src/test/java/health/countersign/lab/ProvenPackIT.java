@@ -56,7 +56,12 @@ class ProvenPackIT {
         Path file = Files.write(directory.resolve("consortium.json"), CanonicalJson.bytes(consortium.tree()));
         commit(network);
         Path pack = directory.resolve("proven.zip");
-        assertThat(export(network, file, pack)).isEqualTo(Exit.OK);
+        Said.at(
+                        directory,
+                        "export --consortium @consortium.json --ledger %s --tendermint %s --out @proven.zip"
+                                .formatted(
+                                        network.node(1).api(), network.node(1).rpc()))
+                .ok();
         network.kill();
         PathUtils.deleteDirectory(directory.resolve("ledger"));
 
@@ -99,19 +104,5 @@ class ProvenPackIT {
 
     private static void awaitCommitted(BigchainDbLedger ledger, Transaction tx) {
         until(() -> ledger.find(tx.id()).await().isPresent());
-    }
-
-    private static int export(BigchainDbNetwork network, Path consortium, Path pack) {
-        return Said.by(
-                        "export",
-                        "--consortium",
-                        consortium.toString(),
-                        "--ledger",
-                        network.node(1).api().toString(),
-                        "--tendermint",
-                        network.node(1).rpc().toString(),
-                        "--out",
-                        pack.toString())
-                .exit();
     }
 }

@@ -4,7 +4,6 @@ import static health.countersign.platform.http.JsonText.objects;
 import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.client.Accepted;
@@ -19,12 +18,11 @@ import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import health.countersign.processes.Command;
+import health.countersign.processes.Samples;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The directory in which a released version ran a consortium of one machine, opened by this one. */
 class ReleasedDataIT {
-    private static final String FOLDER = "shared/releases";
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
     private static final String CARD = "8c93fc7f-74fe-40e7-aa3e-fe374d40cdea";
     private static final int CHANGES = 5;
@@ -126,13 +123,9 @@ class ReleasedDataIT {
     /** The hospital drafts it, everybody agrees, and every lane enters it. */
     private static void amend(Laptop laptop, ConsortiumFiles files, String... options) {
         long next = versions(files).get(0) + 1;
-        String drafted = String.join(
-                " ",
-                said(
-                        files,
-                        Stream.concat(Stream.of("consortium", "amend"), Stream.of(options))
-                                .toArray(String[]::new)));
-        String fingerprint = drafted.replaceFirst(".*Fingerprint of this amendment: ([0-9a-f]{64}).*", "$1");
+        String[] amend = Stream.concat(Stream.of("consortium", "amend"), Stream.of(options))
+                .toArray(String[]::new);
+        String fingerprint = Said.in(files, amend).ok().fingerprint();
         String file = files.directory().resolve("amendment.json").toString();
         List<OrganizationId> signers = next == 2
                 ? List.copyOf(laptop.addresses().services().keySet())
@@ -150,18 +143,8 @@ class ReleasedDataIT {
                         .toList();
     }
 
-    private static Optional<Path> release(String name) {
-        Path here = Path.of("").toAbsolutePath();
-        while (here != null && !Files.isReadable(here.resolve(FOLDER).resolve(name))) {
-            here = here.getParent();
-        }
-        return Optional.ofNullable(here).map(root -> root.resolve(FOLDER).resolve(name));
-    }
-
-    private ConsortiumFiles unpacked(String name) throws IOException, InterruptedException {
-        Optional<Path> archive = release(name);
-        assumeTrue(archive.isPresent(), "no data of a released version to open: ../" + FOLDER + "/" + name);
-        Command.run(directory, "tar", "-xzf", archive.get().toString());
+    private ConsortiumFiles unpacked(String name) {
+        Command.run(directory, "tar", "-xzf", Samples.beside("releases/" + name).toString());
         return new ConsortiumFiles(directory.resolve("data"));
     }
 

@@ -1,16 +1,14 @@
 package health.countersign.lab;
 
-import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.console.LogFile;
-import health.countersign.processes.JavaProgram;
+import health.countersign.processes.ChildProgram;
 import health.countersign.processes.LongCampaign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -43,7 +41,7 @@ class TwoOfEverythingIT {
     @Test
     void aCopyOfAServiceAndAValidatorDieAndTheOthersGoOnUntilAllEndTogether() throws Exception {
         LogFile.quiet(false);
-        Process command = up();
+        ChildProgram command = up();
         try {
             Map<String, Program> programs = programs(command);
             assertThat(submit(programs.get("ward"))).isZero();
@@ -52,32 +50,34 @@ class TwoOfEverythingIT {
             programs.get("desk-validator").process().destroyForcibly();
 
             assertThat(submit(programs.get("ward-2"))).isZero();
-            command.destroy();
-            assertThat(command.onExit().get().isAlive()).isFalse();
+            command.stop();
+
             assertThat(programs.values()).noneMatch(program -> program.process().isAlive());
         } finally {
-            command.destroy();
-            command.onExit().join();
+            command.stop();
         }
     }
 
-    private Process up() throws IOException {
-        Path agreement = Files.writeString(directory.resolve("agreement.json"), AGREEMENT);
-        List<String> arguments =
-                List.of("up", "--copies", "2", "--free-ports", "--consortium", agreement.toString(), "--dir", data());
-        return new ProcessBuilder(JavaProgram.command(
-                        LabMain.class.getName(), List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"), arguments))
-                .redirectErrorStream(true)
-                .redirectOutput(output().toFile())
-                .start();
+    private ChildProgram up() throws IOException {
+        String agreement = Files.writeString(directory.resolve("agreement.json"), AGREEMENT)
+                .toString();
+        return ChildProgram.start(
+                directory,
+                LabMain.class,
+                "up",
+                "--copies",
+                "2",
+                "--free-ports",
+                "--consortium",
+                agreement,
+                "--dir",
+                data());
     }
 
-    private Map<String, Program> programs(Process command) throws IOException {
-        until(() -> Files.readString(output()).contains("Look at records") || !command.isAlive());
-        String said = Files.readString(output());
-        assertThat(command.isAlive()).as(said).isTrue();
+    private Map<String, Program> programs(ChildProgram command) {
+        command.said("Look at records");
         Map<String, Program> programs = new TreeMap<>();
-        for (Matcher line = PROGRAM.matcher(said); line.find(); ) {
+        for (Matcher line = PROGRAM.matcher(command.output()); line.find(); ) {
             ProcessHandle process =
                     ProcessHandle.of(Long.parseLong(line.group(3))).orElseThrow();
             programs.put(line.group(1), new Program(line.group(2), process));
@@ -120,9 +120,5 @@ class TwoOfEverythingIT {
 
     private String data() {
         return directory.resolve("data").toString();
-    }
-
-    private Path output() {
-        return directory.resolve("output");
     }
 }

@@ -12,6 +12,7 @@ import org.hl7.fhir.r4.model.Coding;
 import org.hl7.fhir.r4.model.DateTimeType;
 import org.hl7.fhir.r4.model.Encounter;
 import org.hl7.fhir.r4.model.Encounter.EncounterStatus;
+import org.hl7.fhir.r4.model.HumanName;
 import org.hl7.fhir.r4.model.IdType;
 import org.hl7.fhir.r4.model.Observation;
 import org.hl7.fhir.r4.model.Observation.ObservationStatus;
@@ -44,8 +45,8 @@ final class Childhood {
         return new IdType(answer.getEntryFirstRep().getResponse().getLocation()).getIdPart();
     }
 
-    static org.hl7.fhir.r4.model.HumanName name(String family) {
-        return new org.hl7.fhir.r4.model.HumanName().setFamily(family).addGiven("Only");
+    static HumanName name(String family) {
+        return new HumanName().setFamily(family).addGiven("Only");
     }
 
     /** Nine codes of growth, and a heart rate at noon in Paris. */

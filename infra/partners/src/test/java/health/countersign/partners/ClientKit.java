@@ -2,11 +2,13 @@ package health.countersign.partners;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import health.countersign.processes.Command;
+import health.countersign.processes.ProcessFailedException;
 import health.countersign.processes.Programs;
 import health.countersign.processes.RealPart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
+import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
@@ -15,9 +17,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Scripts of ours that use clients from a registry, whose packages are installed once per machine.
@@ -30,9 +33,6 @@ record ClientKit(Path interpreter, Path packages, Path scripts) {
     private static final String NODE = "clients in JavaScript need Node 20 or newer with npm (https://nodejs.org)";
     private static final String PYTHON = "clients in Python need Python 3.10 or newer with its venv module "
             + "(Debian 12: apt-get install python3 python3-venv)";
-
-    /** What a program printed, and how it ended. */
-    record Ended(int exit, String printed) {}
 
     /** Clients from npm. */
     static ClientKit javascript() {
@@ -51,7 +51,7 @@ record ClientKit(Path interpreter, Path packages, Path scripts) {
         List<String> install = new ArrayList<>(List.of(npm.toString(), "ci"));
         install.addAll(List.of(flags.split(" ")));
         Path packages = installed(scripts, List.of("package.json", "package-lock.json"), node, List.of(install));
-        link(scripts.resolve("node_modules"), packages.resolve("node_modules"));
+        Uncheck.run(() -> link(scripts.resolve("node_modules"), packages.resolve("node_modules")));
         return new ClientKit(node, packages, scripts);
     }
 
@@ -69,32 +69,31 @@ record ClientKit(Path interpreter, Path packages, Path scripts) {
         return new ClientKit(packages.resolve("venv/bin/python"), packages, scripts);
     }
 
-    /** Runs a script to its end. */
-    Ended run(String script, String... arguments) {
+    /** Runs a script, which must succeed. */
+    void run(String script, String... arguments) {
         List<String> command = new ArrayList<>(
                 List.of(interpreter.toString(), scripts.resolve(script).toString()));
         command.addAll(List.of(arguments));
-        return run(scripts, command);
+        Command.run(scripts, Map.of(), command, "");
     }
 
     private static void requireSuccess(List<String> question, String missing) {
-        RealPart.require(run(CACHE.getRoot(), question).exit() == 0 ? Optional.empty() : Optional.of(missing));
+        try {
+            Command.run(CACHE.getRoot(), Map.of(), question, "");
+        } catch (ProcessFailedException no) {
+            RealPart.require(Optional.of(missing));
+        }
     }
 
     private static Path scripts(String language) {
-        try {
-            return Path.of(Objects.requireNonNull(ClientKit.class.getResource("/clients/" + language))
-                    .toURI());
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException(e);
-        }
+        return Path.of(
+                URI.create(ClientKit.class.getResource("/clients/" + language).toString()));
     }
 
     /** The folder with what these files pin; of several processes one makes it, and the others wait. */
     private static Path installed(Path scripts, List<String> pins, Path interpreter, List<List<String>> commands) {
         try {
-            StringBuilder what = new StringBuilder(
-                    run(scripts, List.of(interpreter.toString(), "--version")).printed());
+            StringBuilder what = new StringBuilder(Command.run(scripts, interpreter.toString(), "--version"));
             for (String pin : pins) {
                 what.append(Files.readString(scripts.resolve(pin)));
             }
@@ -109,7 +108,7 @@ record ClientKit(Path interpreter, Path packages, Path scripts) {
                     for (String pin : pins) {
                         Files.copy(scripts.resolve(pin), home.resolve(pin), StandardCopyOption.REPLACE_EXISTING);
                     }
-                    commands.forEach(command -> succeed(home, command));
+                    commands.forEach(command -> Command.run(home, Map.of(), command, ""));
                     Files.createFile(complete);
                 }
             }
@@ -119,36 +118,8 @@ record ClientKit(Path interpreter, Path packages, Path scripts) {
         }
     }
 
-    private static void succeed(Path directory, List<String> command) {
-        Ended ended = run(directory, command);
-        if (ended.exit() != 0) {
-            throw new IllegalStateException(String.join(" ", command) + " failed: " + ended.printed());
-        }
-    }
-
-    private static void link(Path link, Path target) {
-        try {
-            Files.deleteIfExists(link);
-            Files.createSymbolicLink(link, target);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Ended run(Path directory, List<String> command) {
-        try {
-            Process process = new ProcessBuilder(command)
-                    .directory(directory.toFile())
-                    .redirectErrorStream(true)
-                    .start();
-            process.getOutputStream().close();
-            String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
-            return new Ended(process.waitFor(), printed);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+    private static void link(Path link, Path target) throws IOException {
+        Files.deleteIfExists(link);
+        Files.createSymbolicLink(link, target);
     }
 }

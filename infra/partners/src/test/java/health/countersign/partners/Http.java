@@ -1,7 +1,5 @@
 package health.countersign.partners;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -10,16 +8,8 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 
 /** Java's own client, for answers that are judged byte for byte. */
-final class Http {
+record Http(Organizations organizations, String organization) {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
-
-    private final Organizations organizations;
-    private final String organization;
-
-    Http(Organizations organizations, String organization) {
-        this.organizations = organizations;
-        this.organization = organization;
-    }
 
     /** @param path below the address that clients are told, or a whole address */
     HttpResponse<byte[]> get(String path) {
@@ -40,13 +30,6 @@ final class Http {
     }
 
     private static HttpResponse<byte[]> send(HttpRequest.Builder request) {
-        try {
-            return CLIENT.send(request.build(), BodyHandlers.ofByteArray());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+        return CLIENT.sendAsync(request.build(), BodyHandlers.ofByteArray()).join();
     }
 }

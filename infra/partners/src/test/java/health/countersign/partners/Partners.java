@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.app.console.LogFile;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
+import org.apache.commons.io.function.Uncheck;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -23,35 +22,27 @@ final class Partners implements ParameterResolver, AfterAllCallback {
     /** What is started once. */
     private record Running(Vertx vertx, Path directory, Answers answers, Organizations organizations)
             implements AutoCloseable {
-        static Running start() {
+        static Running start() throws IOException {
             LogFile.quiet(false);
-            try {
-                Vertx vertx = Vertx.vertx();
-                Path directory = Files.createTempDirectory("partners");
-                Answers answers = new Answers(vertx);
-                ReverseProxy proxy = ReverseProxy.start(vertx, answers);
-                return new Running(vertx, directory, answers, Organizations.start(vertx, proxy, directory));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            Vertx vertx = Vertx.vertx();
+            Path directory = Files.createTempDirectory("partners");
+            Answers answers = new Answers(vertx);
+            ReverseProxy proxy = ReverseProxy.start(vertx, answers);
+            return new Running(vertx, directory, answers, Organizations.start(vertx, proxy, directory));
         }
 
         @Override
         public void close() throws IOException {
             organizations.close();
             vertx.close().await();
-            try (Stream<Path> all = Files.walk(directory)) {
-                for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(each);
-                }
-            }
+            PathUtils.deleteDirectory(directory);
         }
     }
 
     private static Running running(ExtensionContext context) {
         return context.getRoot()
                 .getStore(OF_ALL)
-                .getOrComputeIfAbsent(Running.class, first -> Running.start(), Running.class);
+                .getOrComputeIfAbsent(Running.class, first -> Uncheck.get(Running::start), Running.class);
     }
 
     @Override

@@ -7,10 +7,9 @@ import ca.uhn.fhir.validation.ResultSeverityEnum;
 import ca.uhn.fhir.validation.ValidationOptions;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.commons.io.function.Uncheck;
 import org.hl7.fhir.common.hapi.validation.support.CommonCodeSystemsTerminologyService;
 import org.hl7.fhir.common.hapi.validation.support.InMemoryTerminologyServerValidationSupport;
 import org.hl7.fhir.common.hapi.validation.support.PrePopulatedValidationSupport;
@@ -32,7 +31,7 @@ final class UsCore {
         ManagedWebAccess.setAccessPolicy(WebAccessPolicy.PROHIBITED);
         FhirContext r4 = FhirContext.forR4Cached();
         PrePopulatedValidationSupport ofUsCore = new PrePopulatedValidationSupport(r4);
-        for (JsonNode profile : read(profiles)) {
+        for (JsonNode profile : Uncheck.get(() -> new JsonMapper().readTree(profiles.toFile()))) {
             ofUsCore.addStructureDefinition(
                     r4.newJsonParser().parseResource(StructureDefinition.class, profile.toString()));
         }
@@ -43,14 +42,6 @@ final class UsCore {
                 new CommonCodeSystemsTerminologyService(r4)));
         rules.setAnyExtensionsAllowed(true);
         validator = r4.newValidator().registerValidatorModule(rules);
-    }
-
-    private static JsonNode read(Path file) {
-        try {
-            return new JsonMapper().readTree(file.toFile());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Why a resource is no US Core Patient; nothing if it is one. */

@@ -1,13 +1,12 @@
 package health.countersign.processes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -52,20 +51,12 @@ public record BrowserModules(Path directory) {
     /**
      * Runs a script, and gives what it printed.
      *
-     * @throws IllegalStateException if it fails; its message says how
+     * @throws ProcessFailedException if it fails; its message says how
      */
-    public String run(String script, List<String> arguments) throws IOException, InterruptedException {
+    public String run(String script, List<String> arguments) {
         Path node = RealPart.require(() -> Programs.require("node", "Node 20 or newer (https://nodejs.org)"));
         List<String> command = new ArrayList<>(List.of(node.toString(), script));
         command.addAll(arguments);
-        Process process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IllegalStateException(printed);
-        }
-        return printed;
+        return Command.run(directory, Map.of(), command, "");
     }
 }

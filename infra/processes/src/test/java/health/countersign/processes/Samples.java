@@ -11,11 +11,16 @@ public final class Samples {
 
     /** A folder of them; without it the test is skipped. */
     public static Path folder(String name) {
+        return beside("samples/" + name);
+    }
+
+    /** The same for anything else that lies there. */
+    public static Path beside(String name) {
         Path here = Path.of("").toAbsolutePath();
-        while (here != null && !Files.isDirectory(here.resolve("shared/samples").resolve(name))) {
+        while (here != null && !Files.exists(here.resolve("shared").resolve(name))) {
             here = here.getParent();
         }
-        assumeTrue(here != null, "no ../shared/samples/" + name);
-        return here.resolve("shared/samples").resolve(name);
+        assumeTrue(here != null, "no ../shared/" + name);
+        return here.resolve("shared").resolve(name);
     }
 }

@@ -4,31 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.CardId;
-import health.countersign.domain.ChangeId;
 import health.countersign.domain.Finding;
-import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.member.review.CardEntry;
 import health.countersign.member.review.CardMemory;
-import health.countersign.member.review.ProposedChange;
 import health.countersign.member.review.ReviewVerdict;
 import health.countersign.member.review.RuleSettings;
-import health.countersign.member.review.resource.FhirJson;
-import health.countersign.member.review.resource.SectionTable;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A real pharmacy claim of a bundled patient and the insurer's answer, as the billing office sees them. */
 class BillingRulesTest {
-    private static final JsonNode BUNDLE = read();
+    private static final JsonNode BUNDLE = CardMemory.bundle(BillingRulesTest.class, "pharmacy.json");
 
     @Test
     void theInsurersRealAnswerIsApproved() {
@@ -60,25 +50,14 @@ class BillingRulesTest {
     }
 
     private static ReviewVerdict review(ObjectNode answer) {
-        CardMemory card = new CardMemory(EnumSet.of(Section.IDENTITY, Section.BILLING, Section.INSURANCE));
-        for (JsonNode entry : BUNDLE.path("entry")) {
-            JsonNode resource = entry.path("resource");
-            Section section =
-                    SectionTable.r4().sectionOf(resource.path("resourceType").asText());
-            if (section != Section.INSURANCE) {
-                card.apply(new ChangeId("ab".repeat(32)), List.of(CardEntry.proposed(resource, section)));
-            }
-        }
+        CardMemory card = new CardMemory(EnumSet.of(Section.IDENTITY, Section.BILLING, Section.INSURANCE))
+                .with(BUNDLE, resource -> CardMemory.entry(resource).section() != Section.INSURANCE);
         CardEntry entry = CardEntry.proposed(answer, Section.INSURANCE);
         String claim = answer.at("/claim/reference").asText().replace("urn:uuid:", "Claim/");
         return BillingRules.book(RuleSettings.defaults())
                 .review(
-                        new ProposedChange(
-                                new CardId("5a4d1a2c-3f0e-4c9f-9d9e-1f6f2f7f0a11"),
-                                Section.INSURANCE,
-                                new OrganizationId("insurer"),
-                                "test",
-                                List.of(entry),
+                        CardMemory.change(
+                                entry,
                                 Map.of(entry.name(), Optional.empty(), "answer|" + claim, Optional.empty()),
                                 List.of()),
                         card);
@@ -86,13 +65,5 @@ class BillingRulesTest {
 
     private static ObjectNode answer() {
         return BUNDLE.at("/entry/2/resource").deepCopy();
-    }
-
-    private static JsonNode read() {
-        try (InputStream in = Objects.requireNonNull(BillingRulesTest.class.getResourceAsStream("pharmacy.json"))) {
-            return FhirJson.read(in.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

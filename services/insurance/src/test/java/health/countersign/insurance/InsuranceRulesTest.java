@@ -4,35 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Finding;
-import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.member.review.CardEntry;
 import health.countersign.member.review.CardMemory;
-import health.countersign.member.review.ProposedChange;
 import health.countersign.member.review.ReviewVerdict;
 import health.countersign.member.review.RuleSettings;
 import health.countersign.member.review.resource.CitedEntry;
 import health.countersign.member.review.resource.EntryIndex;
-import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.review.rule.Facts;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A real pharmacy claim of a bundled patient, as the insurer sees it: the prescription only through citations. */
 class InsuranceRulesTest {
     private static final ChangeId CARE = new ChangeId("ab".repeat(32));
-    private static final JsonNode BUNDLE = read();
+    private static final JsonNode BUNDLE = CardMemory.bundle(InsuranceRulesTest.class, "pharmacy.json");
 
     @Test
     void aClaimThatCitesItsCareIsApprovedUnseen() {
@@ -76,17 +68,7 @@ class InsuranceRulesTest {
         Map<String, Optional<ChangeId>> touches = new HashMap<>();
         touches.put(entry.name(), Optional.empty());
         Facts.of(claim, reference -> Optional.empty()).forEach(fact -> touches.put(fact, Optional.empty()));
-        return InsuranceRules.book(RuleSettings.defaults())
-                .review(
-                        new ProposedChange(
-                                new CardId("5a4d1a2c-3f0e-4c9f-9d9e-1f6f2f7f0a11"),
-                                Section.BILLING,
-                                new OrganizationId("billing-office"),
-                                "test",
-                                List.of(entry),
-                                touches,
-                                citations),
-                        card);
+        return InsuranceRules.book(RuleSettings.defaults()).review(CardMemory.change(entry, touches, citations), card);
     }
 
     /** What the hospital opens of the visit and the prescription. */
@@ -102,13 +84,5 @@ class InsuranceRulesTest {
 
     private static List<String> codes(ReviewVerdict verdict) {
         return verdict.refusals().stream().map(Finding::code).toList();
-    }
-
-    private static JsonNode read() {
-        try (InputStream in = Objects.requireNonNull(InsuranceRulesTest.class.getResourceAsStream("pharmacy.json"))) {
-            return FhirJson.read(in.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -4,36 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.CardId;
-import health.countersign.domain.ChangeId;
 import health.countersign.domain.Finding;
-import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.member.review.CardEntry;
 import health.countersign.member.review.CardMemory;
-import health.countersign.member.review.ProposedChange;
 import health.countersign.member.review.ReviewVerdict;
 import health.countersign.member.review.RuleBook;
 import health.countersign.member.review.RuleSettings;
-import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.review.resource.FhirReference;
-import health.countersign.member.review.resource.SectionTable;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.temporal.TemporalAmount;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Visits and results of the last of the bundled patients, unchanged and with other dates. */
 class MedicalRulesTest {
-    private static final JsonNode BUNDLE = read();
+    private static final JsonNode BUNDLE = CardMemory.bundle(MedicalRulesTest.class, "visits.json");
     private static final RuleBook BOOK = MedicalRules.book(RuleSettings.defaults());
 
     @Test
@@ -130,31 +121,12 @@ class MedicalRulesTest {
 
     private static ReviewVerdict review(ObjectNode resource, CardMemory card, RuleBook book) {
         CardEntry entry = CardEntry.proposed(resource, Section.MEDICAL);
-        return book.review(
-                new ProposedChange(
-                        new CardId("5a4d1a2c-3f0e-4c9f-9d9e-1f6f2f7f0a11"),
-                        Section.MEDICAL,
-                        new OrganizationId("clinic"),
-                        "test",
-                        List.of(entry),
-                        Map.of(entry.name(), Optional.empty()),
-                        List.of()),
-                card);
+        return book.review(CardMemory.change(entry, Map.of(entry.name(), Optional.empty()), List.of()), card);
     }
 
     /** The card with everything but the first entry of a type. */
     private static CardMemory card(String without) {
-        CardMemory card = new CardMemory(EnumSet.allOf(Section.class));
-        JsonNode left = the(without);
-        BUNDLE.path("entry").forEach(entry -> {
-            JsonNode resource = entry.path("resource");
-            Section section =
-                    SectionTable.r4().sectionOf(resource.path("resourceType").asText());
-            if (!resource.equals(left)) {
-                card.apply(new ChangeId("ab".repeat(32)), List.of(CardEntry.proposed(resource, section)));
-            }
-        });
-        return card;
+        return new CardMemory(EnumSet.allOf(Section.class)).with(BUNDLE, Predicate.not(the(without)::equals));
     }
 
     private static ObjectNode moved(String type, String field, TemporalAmount by) {
@@ -176,13 +148,5 @@ class MedicalRulesTest {
     private static List<String> codes(ReviewVerdict verdict) {
         assertThat(verdict.refusals()).isEmpty();
         return verdict.remarks().stream().map(Finding::code).toList();
-    }
-
-    private static JsonNode read() {
-        try (InputStream in = Objects.requireNonNull(MedicalRulesTest.class.getResourceAsStream("visits.json"))) {
-            return FhirJson.read(in.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -1,19 +1,15 @@
 package health.countersign.notification;
 
-import static health.countersign.processes.Eventually.until;
-import static org.assertj.core.api.Assertions.assertThat;
-
+import health.countersign.processes.ChildProgram;
 import health.countersign.processes.FreePorts;
-import health.countersign.processes.JavaProgram;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
 /** One more replica of a stage's service, in a process of its own, so that it can be killed. */
-record ChildReplica(Process process, int port, Path log) implements AutoCloseable {
+record ChildReplica(ChildProgram program, int port) implements AutoCloseable {
     /** @param directory the stage's */
     static ChildReplica start(Stage stage, Path directory, Map<String, Object> webhooks) throws IOException {
         int port = FreePorts.take(1).get(0);
@@ -28,31 +24,16 @@ record ChildReplica(Process process, int port, Path log) implements AutoCloseabl
                 .put("stream", Map.of("reads", "reads-of-child.jsonl"))
                 .put("webhooks", webhooks);
         Path file = Files.writeString(directory.resolve("child.json"), settings.encode());
-        Path log = directory.resolve("child.log");
-        List<String> options = List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
-        Process process = new ProcessBuilder(
-                        JavaProgram.command(NotificationMain.class.getName(), options, List.of(file.toString())))
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        return new ChildReplica(process, port, log);
+        return new ChildReplica(ChildProgram.start(directory, NotificationMain.class, file.toString()), port);
     }
 
     void awaitLead() {
-        until(() -> {
-            String said = Files.readString(log);
-            assertThat(process.isAlive()).as(said).isTrue();
-            return said.contains("this replica delivers the webhooks") && said.contains("/v1/subscriptions");
-        });
-    }
-
-    /** SIGKILL. */
-    void kill() {
-        process.destroyForcibly().onExit().join();
+        program.said("this replica delivers the webhooks");
+        program.said("/v1/subscriptions");
     }
 
     @Override
     public void close() {
-        kill();
+        program.kill();
     }
 }

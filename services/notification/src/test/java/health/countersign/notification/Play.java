@@ -4,7 +4,6 @@ import health.countersign.domain.Additions;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Answer.Approval;
 import health.countersign.domain.Answer.Refusal;
-import health.countersign.domain.Basis;
 import health.countersign.domain.Batch;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -108,7 +107,7 @@ public final class Play {
                 DEADLINE,
                 Nonce.of(nonce),
                 new Additions(handover, List.of(), List.of(), Optional.empty()));
-        return new Proposal(header, cast.key(author, "approval").sign(Proposal.signedBytes(header)));
+        return cast.members().proposal(header);
     }
 
     public Event submitted(Proposal proposal) {
@@ -116,16 +115,7 @@ public final class Play {
     }
 
     Approval approval(Proposal proposal, OrganizationId organization, Finding... remarked) {
-        List<Finding> remarks = List.of(remarked);
-        Basis basis = cast.document().reads(organization, proposal.header().section()) ? Basis.CONTENT : Basis.HEADER;
-        byte[] bytes =
-                Approval.signedBytes(proposal.header().consortium(), proposal.id(), organization, basis, remarks);
-        return new Approval(
-                proposal.id(),
-                organization,
-                basis,
-                remarks,
-                cast.key(organization, "approval").sign(bytes));
+        return cast.members().approval(proposal, organization, remarked);
     }
 
     public Event approved(Proposal proposal, OrganizationId organization, Finding... remarks) {
@@ -163,7 +153,7 @@ public final class Play {
                 .toList();
         String parent = Digest.of(new byte[] {(byte) lane, (byte) seq[lane]}).hex();
         Batch batch = new Batch(cast.document().version(), lane, ++seq[lane], parent, 1, changes, List.of());
-        return cast.transactions().draft(cast.consortium().lanes().get(lane), batch);
+        return cast.members().draft(batch);
     }
 
     /** The draft with which a lane leaves this cast's version. */
@@ -179,7 +169,7 @@ public final class Play {
                 List.of(),
                 List.of(),
                 Optional.of(amendment));
-        return cast.transactions().draft(cast.consortium().lanes().get(lane), batch);
+        return cast.members().draft(batch);
     }
 
     public Event drafted(Draft draft) {

@@ -136,7 +136,7 @@ class WebhooksIT {
                 socket.takeByWebsocket(child.port(), 25);
                 sse.takeBySse(child.port(), 33);
                 until(() -> receiver.posts().size() > 20);
-                child.kill();
+                child.program().kill();
                 receiver.answer(event -> 204);
             });
         }

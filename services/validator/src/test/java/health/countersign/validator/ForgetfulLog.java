@@ -1,6 +1,7 @@
 package health.countersign.validator;
 
 import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topic;
@@ -41,7 +42,7 @@ final class ForgetfulLog {
     /** Somebody deletes the lane's state; no validator may run. */
     void loseState() {
         admin(admin -> admin.deleteTopics(List.of(STATE)).all());
-        Stage.until(() -> admin(admin -> admin.listTopics().names()).stream().noneMatch(STATE::equals));
+        until(() -> admin(admin -> admin.listTopics().names()).stream().noneMatch(STATE::equals));
     }
 
     /** One entry of the lane's state, as if the transaction that wrote it had never been; no validator may run. */
@@ -81,7 +82,7 @@ final class ForgetfulLog {
                 new KafkaConsumer<>(kafka.common(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             reader.assign(List.of(LANE));
             long end = reader.endOffsets(List.of(LANE)).get(LANE);
-            Stage.until(() -> {
+            until(() -> {
                 write.run();
                 return !tellsOfDeletes(reader, end);
             });

@@ -2,9 +2,7 @@ package health.countersign.validator;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
@@ -86,7 +84,11 @@ public final class Gate {
             return;
         }
         request.body()
-                .compose(body -> client.request(options(request)).compose(call -> send(call, request, body)))
+                .compose(body -> client.request(options(request))
+                        .compose(call -> post
+                                ? call.putHeader("content-type", "application/json")
+                                        .send(body)
+                                : call.send()))
                 .compose(answer -> answer.body().onSuccess(body -> {
                     if (post) {
                         posted.incrementAndGet();
@@ -117,13 +119,5 @@ public final class Gate {
                 .setHost(node.getHost())
                 .setPort(node.getPort())
                 .setURI(request.uri());
-    }
-
-    private static Future<io.vertx.core.http.HttpClientResponse> send(
-            HttpClientRequest call, HttpServerRequest request, Buffer body) {
-        if (HttpMethod.POST.equals(request.method())) {
-            return call.putHeader("content-type", "application/json").send(body);
-        }
-        return call.send();
     }
 }

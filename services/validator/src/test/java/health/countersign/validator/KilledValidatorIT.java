@@ -1,13 +1,14 @@
 package health.countersign.validator;
 
 import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 
 import health.countersign.domain.Event.BatchDrafted;
 import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.domain.Proposal;
+import health.countersign.processes.ChildProgram;
 import health.countersign.processes.LongCampaign;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -22,100 +23,97 @@ class KilledValidatorIT {
     private Path directory;
 
     private final List<Proposal> proposals = new ArrayList<>();
-    private final List<ChildValidator> children = new ArrayList<>();
+    private final List<ChildProgram> children = new ArrayList<>();
 
     @AfterEach
     void killAll() {
-        children.forEach(ChildValidator::kill);
+        children.forEach(ChildProgram::kill);
     }
 
     @Test
     void aKilledValidatorGoesOnWhereverItWas() {
         try (Stage stage = new Stage(directory, 1)) {
-            ChildValidator first = child(stage, "one");
+            ChildProgram first = child(stage, "one");
             submit(stage);
             stage.awaitCommitted(proposals);
 
-            ChildValidator second = afterDrafting(stage, first);
-            ChildValidator third = afterSeals(stage, second);
-            ChildValidator fourth = afterWriteAhead(stage, third);
-            ChildValidator fifth = afterPostBeforeTheAnswer(stage, fourth);
-            ChildValidator last = afterCommitBeforeTheEvent(stage, fifth);
+            ChildProgram second = afterDrafting(stage, first);
+            ChildProgram third = afterSeals(stage, second);
+            ChildProgram fourth = afterWriteAhead(stage, third);
+            ChildProgram fifth = afterPostBeforeTheAnswer(stage, fourth);
+            ChildProgram last = afterCommitBeforeTheEvent(stage, fifth);
 
             last.kill();
             Verdicts.assertEachOnceOnTheLedger(stage, proposals);
         }
     }
 
-    private ChildValidator afterDrafting(Stage stage, ChildValidator child) {
+    private ChildProgram afterDrafting(Stage stage, ChildProgram child) {
         stage.holdSeals();
         int drafts = stage.events(BatchDrafted.class).size();
         submit(stage);
-        Stage.until(() -> stage.events(BatchDrafted.class).size() > drafts);
+        until(() -> stage.events(BatchDrafted.class).size() > drafts);
         child.kill();
-        ChildValidator next = child(stage, "one");
+        ChildProgram next = child(stage, "one");
         await(stage.seal());
         stage.awaitCommitted(proposals);
         return next;
     }
 
-    private ChildValidator afterSeals(Stage stage, ChildValidator child) {
+    private ChildProgram afterSeals(Stage stage, ChildProgram child) {
         stage.holdSeals();
         int drafts = stage.events(BatchDrafted.class).size();
         submit(stage);
-        Stage.until(() -> stage.events(BatchDrafted.class).size() > drafts);
+        until(() -> stage.events(BatchDrafted.class).size() > drafts);
         await(stage.seal());
         return replaced(stage, child);
     }
 
-    private ChildValidator afterWriteAhead(Stage stage, ChildValidator child) {
+    private ChildProgram afterWriteAhead(Stage stage, ChildProgram child) {
         stage.gate.mode(Gate.Mode.SHUT);
         int assembled = stage.events(TransactionAssembled.class).size();
         submit(stage);
-        Stage.until(() -> stage.events(TransactionAssembled.class).size() > assembled);
+        until(() -> stage.events(TransactionAssembled.class).size() > assembled);
         return replaced(stage, child);
     }
 
-    private ChildValidator afterPostBeforeTheAnswer(Stage stage, ChildValidator child) {
+    private ChildProgram afterPostBeforeTheAnswer(Stage stage, ChildProgram child) {
         stage.gate.mode(Gate.Mode.MUTE);
         int posted = stage.gate.posted();
         submit(stage);
-        Stage.until(() -> stage.gate.posted() > posted);
+        until(() -> stage.gate.posted() > posted);
         return replaced(stage, child);
     }
 
-    private ChildValidator afterCommitBeforeTheEvent(Stage stage, ChildValidator child) {
+    private ChildProgram afterCommitBeforeTheEvent(Stage stage, ChildProgram child) {
         stage.gate.mode(Gate.Mode.BLIND);
         long height = stage.node.height();
         submit(stage);
-        Stage.until(() -> stage.node.height() > height);
+        until(() -> stage.node.height() > height);
         return replaced(stage, child);
     }
 
     @Test
     void oneOfTwoIsKilledAndTheOtherTakesOver() {
         try (Stage stage = new Stage(directory, 2)) {
-            ChildValidator one = child(stage, "one");
-            ChildValidator two = child(stage, "two");
+            ChildProgram one = child(stage, "one");
+            ChildProgram two = child(stage, "two");
             IntStream.range(0, 4).forEach(i -> submit(stage, i % 2));
             stage.awaitCommitted(proposals);
 
             one.kill();
-            long killed = System.nanoTime();
+
             IntStream.range(0, 4).forEach(i -> submit(stage, i % 2));
             stage.awaitCommitted(proposals);
 
-            System.out.printf(
-                    "validator: the other one had taken over %d ms after the kill%n",
-                    Duration.ofNanos(System.nanoTime() - killed).toMillis());
             two.kill();
 
             Verdicts.assertEachOnceOnTheLedger(stage, proposals);
         }
     }
 
-    private ChildValidator child(Stage stage, String name) {
-        ChildValidator child = ChildValidator.start(directory, stage.settings(name));
+    private ChildProgram child(Stage stage, String name) {
+        ChildProgram child = stage.child(name);
         children.add(child);
         return child;
     }
@@ -130,10 +128,10 @@ class KilledValidatorIT {
         card.forEach(proposal -> await(stage.submit(proposal)));
     }
 
-    private ChildValidator replaced(Stage stage, ChildValidator child) {
+    private ChildProgram replaced(Stage stage, ChildProgram child) {
         child.kill();
         stage.gate.mode(Gate.Mode.OPEN);
-        ChildValidator next = child(stage, "one");
+        ChildProgram next = child(stage, "one");
         stage.awaitCommitted(proposals);
         return next;
     }

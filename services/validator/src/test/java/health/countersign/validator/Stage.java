@@ -1,7 +1,7 @@
 package health.countersign.validator;
 
 import static health.countersign.processes.Eventually.await;
-import static org.awaitility.Awaitility.await;
+import static health.countersign.processes.Eventually.until;
 
 import health.countersign.domain.Batch;
 import health.countersign.domain.Bytes;
@@ -30,30 +30,25 @@ import health.countersign.platform.log.Recorded;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
 import health.countersign.platform.log.Topics;
-import health.countersign.platform.operations.LogSettings;
-import health.countersign.platform.operations.ManagementSettings;
 import health.countersign.platform.settings.Settings;
-import health.countersign.validator.stream.LanePace;
-import health.countersign.validator.stream.StreamsSettings;
+import health.countersign.processes.ChildProgram;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.commons.io.function.Uncheck;
 
 /** A real broker, a real ledger node behind a gate, and members who approve and seal whatever comes. */
 final class Stage implements AutoCloseable {
-    private static final long PATIENCE_SECONDS = 180;
 
     final Vertx vertx = Vertx.vertx();
     final Members members;
@@ -91,33 +86,32 @@ final class Stage implements AutoCloseable {
         await(log.readAll("sealers", TopicLane.all(Set.of(Topic.BATCHES, Topic.OUTCOMES), lanes), this::watch));
     }
 
-    static void until(Callable<Boolean> condition) {
-        await().atMost(Duration.ofSeconds(PATIENCE_SECONDS))
-                .pollInterval(Duration.ofMillis(10))
-                .until(condition);
-    }
-
     /** A validator in this JVM with a directory of this name. */
     Program validator(String name) {
-        Program program = await(Program.start(settings(name), ValidatorVerticle::new));
+        ValidatorSettings settings = Settings.read(ValidatorSettings.class, Optional.of(settings(name)), Map.of());
+        Program program = await(Program.start(settings, ValidatorVerticle::new));
         validators.add(program);
         return program;
     }
 
-    ValidatorSettings settings(String name) {
-        Path consortium = directory.resolve("consortium.json");
-        Uncheck.get(() ->
-                Files.write(consortium, CanonicalJson.bytes(members.consortium().tree())));
-        return new ValidatorSettings(
-                new ManagementSettings("127.0.0.1", 0),
-                new LogSettings(LogSettings.Format.CONSOLE, LogSettings.Level.WARN),
-                kafka,
-                new StreamsSettings(
-                        directory.resolve(name), "validator", 2, 1, Duration.ofMillis(10), Duration.ofSeconds(2)),
-                new ValidatorSettings.LedgerNodes(
-                        List.of(gate.uri()), List.of(node.eventsUri()), Duration.ofSeconds(2), Duration.ofMillis(500)),
-                Settings.of(LanePace.class, Map.of()),
-                consortium);
+    /** The same in a process of its own; returns at once. */
+    ChildProgram child(String name) {
+        return ChildProgram.start(directory, ValidatorMain.class, settings(name).toString());
+    }
+
+    private Path settings(String name) {
+        Uncheck.get(() -> Files.write(
+                directory.resolve("consortium.json"),
+                CanonicalJson.bytes(members.consortium().tree())));
+        String yaml = """
+                management: {port: 0}
+                logs: {format: console, level: warn}
+                kafka: {bootstrap-servers: ["%s"]}
+                streams: {directory: "%s", application: validator, threads: 2, commit: 10ms, session: 2s}
+                ledger: {apis: ["%s"], streams: ["%s"], timeout: 2s, poll: 500ms}
+                consortium: consortium.json
+                """.formatted(broker.bootstrapServers(), name, gate.uri(), node.eventsUri());
+        return Uncheck.get(() -> Files.writeString(directory.resolve(name + ".yaml"), yaml));
     }
 
     ForgetfulLog forgetful() {

@@ -1,6 +1,7 @@
 package health.countersign.validator;
 
 import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Event.BatchCommitted;
@@ -14,7 +15,6 @@ import health.countersign.platform.log.Topic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -27,21 +27,15 @@ class ValidatorIT {
 
     @Test
     void wholeCardsAreCommittedOnceAndEverythingOnTheLedgerStands() {
-        int cards = Integer.getInteger("countersign.cards", 20);
+
         try (Stage stage = new Stage(directory, 4)) {
             stage.validator("one");
             List<Proposal> proposals = new ArrayList<>();
-            IntStream.range(0, cards).forEach(i -> proposals.addAll(Cards.card(stage.members, 10)));
+            IntStream.range(0, 20).forEach(i -> proposals.addAll(Cards.card(stage.members, 10)));
 
-            long begin = System.nanoTime();
             proposals.forEach(stage::submit);
             stage.awaitCommitted(proposals);
 
-            System.out.printf(
-                    "validator: %d changes committed in %d ms, %d transactions%n",
-                    proposals.size(),
-                    Duration.ofNanos(System.nanoTime() - begin).toMillis(),
-                    stage.events(BatchCommitted.class).size());
             Verdicts.assertEachOnceOnTheLedger(stage, proposals);
         }
     }
@@ -114,13 +108,13 @@ class ValidatorIT {
             Proposal second = Cards.more(stage.members, card, card.get(2)).get(1);
             await(stage.submit(first));
             await(stage.submit(second));
-            Stage.until(() -> stage.events(ProposalEndorsed.class).size() == card.size() + 2);
-            Stage.until(() -> stage.events(BatchDrafted.class).size() > drafts);
+            until(() -> stage.events(ProposalEndorsed.class).size() == card.size() + 2);
+            until(() -> stage.events(BatchDrafted.class).size() > drafts);
             await(one.stop());
 
             Program two = stage.validator("two");
             await(stage.seal());
-            Stage.until(() -> !stage.events(ProposalRejected.class).isEmpty());
+            until(() -> !stage.events(ProposalRejected.class).isEmpty());
             stage.forgetful().loseDeletes(() -> commit(stage, 1));
             await(two.stop());
 
@@ -152,10 +146,10 @@ class ValidatorIT {
             stage.holdSeals();
             List<Proposal> drafted = Cards.card(stage.members, 1);
             drafted.forEach(stage::submit);
-            Stage.until(() -> !stage.events(BatchDrafted.class).isEmpty());
+            until(() -> !stage.events(BatchDrafted.class).isEmpty());
             Proposal lost = Cards.card(stage.members, 1).get(0);
             stage.submit(lost);
-            Stage.until(() -> stage.events(ProposalEndorsed.class).size() == drafted.size() + 1);
+            until(() -> stage.events(ProposalEndorsed.class).size() == drafted.size() + 1);
             await(one.stop());
             stage.forgetful().loseEntry("proposal|" + lost.id());
 
@@ -177,7 +171,7 @@ class ValidatorIT {
             stage.gate.mode(Gate.Mode.SHUT);
             List<Proposal> meanwhile = Cards.card(stage.members, 5);
             meanwhile.forEach(stage::submit);
-            Stage.until(() -> stage.events(ProposalEndorsed.class).size() == before.size() + meanwhile.size());
+            until(() -> stage.events(ProposalEndorsed.class).size() == before.size() + meanwhile.size());
             int batches = stage.events(BatchDrafted.class).size();
             stage.gate.mode(Gate.Mode.OPEN);
             stage.awaitCommitted(meanwhile);
@@ -210,32 +204,14 @@ class ValidatorIT {
             stage.validator("one");
             List<Proposal> card = Cards.card(stage.members, 2);
             card.forEach(stage::submit);
-            Stage.until(() -> !stage.events(BatchDrafted.class).isEmpty());
+            until(() -> !stage.events(BatchDrafted.class).isEmpty());
 
             stage.overtake(stage.events(BatchDrafted.class).get(0));
-            Stage.until(() -> !stage.events(BatchCommitted.class).isEmpty());
+            until(() -> !stage.events(BatchCommitted.class).isEmpty());
             await(stage.seal());
             stage.awaitCommitted(card);
 
             Verdicts.assertEachOnceOnTheLedger(stage, card);
-        }
-    }
-
-    /** Prints how long each hop of one change takes on an idle lane. */
-    @Test
-    void hopsOfOneLane() {
-        try (Stage stage = new Stage(directory, 1)) {
-            stage.validator("one");
-            List<Proposal> proposals = Cards.card(stage.members, 60);
-            List<Long> total = new ArrayList<>();
-            for (Proposal proposal : proposals) {
-                long begin = System.nanoTime();
-                stage.submit(proposal);
-                stage.awaitCommitted(List.of(proposal));
-                total.add(Duration.ofNanos(System.nanoTime() - begin).toMillis());
-            }
-            Hops.print(stage, total.subList(20, total.size()));
-            assertThat(total).hasSize(proposals.size());
         }
     }
 }

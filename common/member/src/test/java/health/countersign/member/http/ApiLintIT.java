@@ -1,7 +1,5 @@
 package health.countersign.member.http;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import health.countersign.platform.http.ApiLinter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -13,6 +11,6 @@ class ApiLintIT {
 
     @Test
     void theDocumentHasNoFaultThatALinterKnows() throws Exception {
-        assertThat(ApiLinter.faults(MemberApi.document(), directory)).isEmpty();
+        ApiLinter.assertFaultless(MemberApi.document(), directory);
     }
 }

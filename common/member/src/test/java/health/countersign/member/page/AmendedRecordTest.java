@@ -5,6 +5,9 @@ import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static health.countersign.ledger.LaptopConsortium.PHARMACY;
+import static health.countersign.ledger.LaptopEpoch.FIRST;
+import static health.countersign.ledger.LaptopEpoch.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Amendment;
@@ -38,10 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The page's checks on a consortium that was amended, with what a service would answer written into a file. */
 class AmendedRecordTest {
-    private static final OrganizationId PHARMACY = new OrganizationId("pharmacy");
-    private static final LaptopConsortium LAPTOP = new LaptopConsortium("laptop");
-    private static final LaptopEpoch FIRST = LaptopEpoch.first(LAPTOP);
-    private static final LaptopEpoch SECOND = FIRST.amended();
     private static final LaptopEpoch THIRD = SECOND.next(SECOND.amend()
             .joining(PHARMACY, "medical")
             .without(HOSPITAL_B)
@@ -57,7 +56,7 @@ class AmendedRecordTest {
     @Test
     void aBrowserJudgesAmendmentsNumbersAndLanesAsTheVerifierDoes() throws Exception {
         Map<String, Object> told = Map.of(
-                "consortium", LAPTOP.consortium().tree(),
+                "consortium", FIRST.consortium().tree(),
                 "amendments",
                         List.of(SECOND.amendment().tree(), THIRD.amendment().tree()),
                 "fingerprint", THIRD.amendment().fingerprint().hex(),
@@ -144,12 +143,19 @@ class AmendedRecordTest {
     }
 
     private static Object judged(Amendment amendment) {
-        return List.of(amendment.tree(), Tally.counts(THIRD.epoch(), amendment, LAPTOP.ed25519()));
+        return List.of(
+                amendment.tree(),
+                Tally.counts(THIRD.epoch(), amendment, FIRST.laptop().ed25519()));
     }
 
     private static Object judged(LaptopLane lane) {
-        Verifier verifier = new Verifier(LAPTOP.consortium(), LAPTOP.ed25519());
-        THIRD.epoch().amendments().forEach(verifier.epochs()::enter);
+        return judged(lane, THIRD);
+    }
+
+    /** The transactions of a lane, and which of them the verifier faults that knows this epoch. */
+    static Map<String, Object> judged(LaptopLane lane, LaptopEpoch latest) {
+        Verifier verifier = new Verifier(FIRST.consortium(), FIRST.laptop().ed25519());
+        latest.epoch().amendments().forEach(verifier.epochs()::enter);
         List<String> faults = verifier.judgeLane(1, lane.transactions()).transactions().stream()
                 .filter(verdict -> !verdict.stands())
                 .map(TransactionVerdict::transaction)

@@ -5,6 +5,8 @@ import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static health.countersign.ledger.LaptopEpoch.FIRST;
+import static health.countersign.ledger.LaptopEpoch.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CanonicalJson;
@@ -18,17 +20,14 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
-import health.countersign.json.JsonLimits;
-import health.countersign.json.StrictJson;
 import health.countersign.ledger.LaptopConsortium;
 import health.countersign.ledger.LaptopEpoch;
 import health.countersign.ledger.LaptopLane;
-import health.countersign.ledger.TransactionVerdict;
-import health.countersign.ledger.Verifier;
 import health.countersign.processes.BrowserModules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -37,9 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The page's checks on readers by consent, groups and erasures, beside the verdicts of the product's verifier. */
 class ErasedRecordTest {
-    private static final LaptopConsortium LAPTOP = new LaptopConsortium("laptop");
-    private static final LaptopEpoch FIRST = LaptopEpoch.first(LAPTOP);
-    private static final LaptopEpoch SECOND = FIRST.amended();
     private static final LaptopEpoch WITHOUT =
             FIRST.next(FIRST.amend().forms("handover", "numbers").agreed());
     private static final Parties PARTIES = Parties.of(List.of(BILLING, HOSPITAL_A, HOSPITAL_B, INSURER));
@@ -56,7 +52,7 @@ class ErasedRecordTest {
     @Test
     void aBrowserJudgesReadersGroupsAndErasuresAsTheVerifierDoes() throws Exception {
         Map<String, Object> told = Map.of(
-                "consortium", LAPTOP.consortium().tree(),
+                "consortium", FIRST.consortium().tree(),
                 "card", card.value(),
                 "honest", judged(honest()),
                 "erased", judged(begun(SECOND).add(erasure("identity", true, BILLING, CLINIC, HOSPITAL_B, INSURER))),
@@ -152,15 +148,8 @@ class ErasedRecordTest {
     }
 
     private static Object judged(LaptopLane lane) {
-        Verifier verifier = new Verifier(LAPTOP.consortium(), LAPTOP.ed25519());
-        verifier.epochs().enter(lane.epoch().amendment());
-        List<String> faults = verifier.judgeLane(1, lane.transactions()).transactions().stream()
-                .filter(verdict -> !verdict.stands())
-                .map(TransactionVerdict::transaction)
-                .toList();
-        List<Object> transactions = lane.transactions().stream()
-                .map(tx -> StrictJson.read(tx.bytes(), JsonLimits.BODY))
-                .toList();
-        return Map.of("amendment", lane.epoch().amendment().tree(), "transactions", transactions, "faults", faults);
+        Map<String, Object> told = new HashMap<>(AmendedRecordTest.judged(lane, lane.epoch()));
+        told.put("amendment", lane.epoch().amendment().tree());
+        return told;
     }
 }

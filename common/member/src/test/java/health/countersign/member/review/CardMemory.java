@@ -1,18 +1,31 @@
 package health.countersign.member.review;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.member.review.resource.CitedEntry;
+import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.review.resource.FhirReference;
+import health.countersign.member.review.resource.SectionTable;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /** The current entries of one card, in memory; belongs to one thread at a time. */
 public final class CardMemory implements CardState {
+    public static final ChangeId EARLIER = new ChangeId("ab".repeat(32));
+    static final CardId CARD = new CardId("5a4d1a2c-3f0e-4c9f-9d9e-1f6f2f7f0a11");
+
     private final Set<Section> readable;
     private final Map<String, Map<String, CardEntry>> byType = new LinkedHashMap<>();
     private final Map<String, Map<String, CardEntry>> byId = new LinkedHashMap<>();
@@ -33,6 +46,32 @@ public final class CardMemory implements CardState {
             byType.computeIfAbsent(entry.type(), type -> new LinkedHashMap<>()).put(entry.id(), entry);
             byId.computeIfAbsent(entry.id(), id -> new LinkedHashMap<>()).put(entry.type(), entry);
         }
+    }
+
+    /** Puts those resources of a Bundle on the card that pass the test. */
+    public CardMemory with(JsonNode bundle, Predicate<JsonNode> which) {
+        Stream<JsonNode> resources = bundle.path("entry").valueStream().map(entry -> entry.path("resource"));
+        apply(EARLIER, resources.filter(which).map(CardMemory::entry).toList());
+        return this;
+    }
+
+    /** In the section of its type. */
+    public static CardEntry entry(JsonNode resource) {
+        return CardEntry.proposed(
+                resource,
+                SectionTable.r4().sectionOf(resource.path("resourceType").asText()));
+    }
+
+    /** A change of this entry alone. */
+    public static ProposedChange change(
+            CardEntry entry, Map<String, Optional<ChangeId>> touches, List<CitedEntry> citations) {
+        return new ProposedChange(
+                CARD, entry.section(), new OrganizationId("author"), "test", List.of(entry), touches, citations);
+    }
+
+    /** A Bundle that lies beside a test. */
+    public static JsonNode bundle(Class<?> test, String file) {
+        return FhirJson.read(Uncheck.get(() -> IOUtils.toByteArray(test.getResource(file))));
     }
 
     @Override

@@ -6,18 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Digest;
-import health.countersign.member.review.resource.FhirJson;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 
 /** Two visits of the last of the bundled patients, unchanged: what they found, and what was claimed and answered. */
 final class RealPatient {
-    private static final JsonNode BUNDLE = read();
+    private static final JsonNode BUNDLE = CardMemory.bundle(RealPatient.class, "patient.json");
 
     private RealPatient() {}
 
@@ -70,13 +65,5 @@ final class RealPatient {
     /** The change that made an entry. */
     static ChangeId change(String name) {
         return new ChangeId(Digest.of(name.getBytes(UTF_8)).hex());
-    }
-
-    private static JsonNode read() {
-        try (InputStream in = Objects.requireNonNull(RealPatient.class.getResourceAsStream("patient.json"))) {
-            return FhirJson.read(in.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Finding;
 import health.countersign.domain.OrganizationId;
@@ -90,14 +89,14 @@ final class Scene {
 
     /** Puts an entry on the card, in place of what it holds under the same name. */
     Scene onCard(ObjectNode other) {
-        CardEntry entry = entry(other);
+        CardEntry entry = CardMemory.entry(other);
         card.put(CardMemory.at(entry, RealPatient.change(entry.name())));
         return this;
     }
 
     /** Puts an entry on the card as a later change made it. */
     Scene correctedOnCard(ObjectNode other) {
-        CardEntry entry = entry(other);
+        CardEntry entry = CardMemory.entry(other);
         card.put(CardMemory.at(entry, RealPatient.change("a later version of " + entry.name())));
         return this;
     }
@@ -123,7 +122,7 @@ final class Scene {
     }
 
     String name() {
-        return entry(resource).name();
+        return CardMemory.entry(resource).name();
     }
 
     List<Finding> ask(ReviewRule rule) {
@@ -156,13 +155,7 @@ final class Scene {
     private ProposedChange change(
             List<CardEntry> entries, Map<String, Optional<ChangeId>> touches, List<CitedEntry> cited) {
         return new ProposedChange(
-                new CardId("5a4d1a2c-3f0e-4c9f-9d9e-1f6f2f7f0a11"),
-                section,
-                new OrganizationId("author"),
-                "test",
-                entries,
-                touches,
-                cited);
+                CardMemory.CARD, section, new OrganizationId("author"), "test", entries, touches, cited);
     }
 
     /** What the claim needs, cited as the real patient's entries are. */
@@ -180,10 +173,5 @@ final class Scene {
 
     private CardEntry proposed(ObjectNode node) {
         return CardEntry.proposed(node, section);
-    }
-
-    private static CardEntry entry(ObjectNode node) {
-        return CardEntry.proposed(
-                node, SectionTable.r4().sectionOf(node.path("resourceType").asText()));
     }
 }

@@ -12,6 +12,7 @@ import health.countersign.platform.settings.Secret;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,8 +20,6 @@ import org.flywaydb.core.api.FlywayException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class PostgresStoreIT extends StoreContract {
 
@@ -45,27 +44,25 @@ class PostgresStoreIT extends StoreContract {
         views.server().execute(PostgresViews.DATABASE, "DROP SCHEMA %s CASCADE;".formatted(settings.schema()));
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "CREATE TABLE mine (n INTEGER)",
-                "DROP TABLE meta",
-                "ALTER TABLE meta ADD COLUMN mine INTEGER",
-                "TRUNCATE answers",
-                "CREATE TEMPORARY TABLE mine (n INTEGER)",
-                "UPDATE reads SET subject = 'somebody else'",
-                "DELETE FROM reads",
-                "UPDATE read_records SET subject = 'somebody else'",
-                "DELETE FROM read_records",
-                "TRUNCATE read_records",
-                "DELETE FROM flyway_schema_history",
-                "CREATE SCHEMA mine"
-            })
-    void theServicesRoleCanOnlyWorkWithTheTables(String statement) {
-        assertThatThrownBy(() -> write(session -> session.update(statement)))
-                .cause()
-                .isInstanceOf(StoreException.class)
-                .hasMessageContaining("42501");
+    @Test
+    void theServicesRoleCanOnlyWorkWithTheTables() {
+        assertThat(List.of(
+                        "CREATE TABLE mine (n INTEGER)",
+                        "DROP TABLE meta",
+                        "ALTER TABLE meta ADD COLUMN mine INTEGER",
+                        "TRUNCATE answers",
+                        "CREATE TEMPORARY TABLE mine (n INTEGER)",
+                        "UPDATE reads SET subject = 'somebody else'",
+                        "DELETE FROM reads",
+                        "UPDATE read_records SET subject = 'somebody else'",
+                        "DELETE FROM read_records",
+                        "TRUNCATE read_records",
+                        "DELETE FROM flyway_schema_history",
+                        "CREATE SCHEMA mine"))
+                .allSatisfy(statement -> assertThatThrownBy(() -> write(session -> session.update(statement)))
+                        .cause()
+                        .isInstanceOf(StoreException.class)
+                        .hasMessageContaining("42501"));
     }
 
     @Test

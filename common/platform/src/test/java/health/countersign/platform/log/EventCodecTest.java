@@ -4,14 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import health.countersign.domain.BatchCondition;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event;
 import health.countersign.domain.EventTree;
 import health.countersign.domain.MalformedException;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Rejection;
 import health.countersign.json.MalformedJsonException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -88,6 +95,36 @@ class EventCodecTest {
             })
     void whatIsNoStrictJsonIsRefused(String text) {
         assertThatThrownBy(() -> EventCodec.decode(text.getBytes(UTF_8))).isInstanceOf(MalformedJsonException.class);
+    }
+
+    @Test
+    void everyRejectionReadsBackEqual() {
+        ChangeId change = new ChangeId("ab".repeat(32));
+        List<OrganizationId> clinic = List.of(new OrganizationId("clinic"));
+
+        assertThat(List.of(
+                        new Rejection.Refused(clinic),
+                        new Rejection.Stale(change),
+                        new Rejection.RequirementRejected(change),
+                        new Rejection.ConsortiumChanged(2),
+                        new Rejection.Unsealable(BatchCondition.QUORUM, clinic)))
+                .allMatch(rejection -> Rejection.of(rejection.tree()).equals(rejection));
+    }
+
+    @ParameterizedTest
+    @MethodSource("everyEvent")
+    void aFieldMoreOrLessOrOfAnotherTypeIsRefused(Event event) {
+        assertRefused(event, tree -> tree.put("surprise", 1L));
+        for (String key : EventTree.of(event).keySet()) {
+            assertRefused(event, tree -> tree.remove(key));
+            assertRefused(event, tree -> tree.put(key, Map.of("not", "this")));
+        }
+    }
+
+    private static void assertRefused(Event event, Consumer<Map<String, Object>> spoil) {
+        Map<String, Object> tree = new HashMap<>(EventTree.of(event));
+        spoil.accept(tree);
+        assertThatThrownBy(() -> EventTree.read(tree)).isInstanceOf(MalformedException.class);
     }
 
     @Test

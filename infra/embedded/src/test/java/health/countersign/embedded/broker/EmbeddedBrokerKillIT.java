@@ -3,7 +3,7 @@ package health.countersign.embedded.broker;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.embedded.ChildProgram;
+import health.countersign.processes.ChildProgram;
 import health.countersign.processes.LongCampaign;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,8 +44,8 @@ class EmbeddedBrokerKillIT {
     @Test
     void acknowledgedRecordsSurviveAKillInTheMiddleOfWork() throws Exception {
         ChildProgram broker = start();
-        String bootstrap = broker.ready(1);
-        String clusterId = broker.ready(2);
+        String bootstrap = broker.said(READY).group(1);
+        String clusterId = broker.said(READY).group(2);
         TestClients.createTopic(bootstrap, PARTITIONS);
         try (KafkaProducer<String, String> producer = TestClients.producer(bootstrap, Map.of("linger.ms", 0))) {
             sendInTheBackground(producer);
@@ -55,8 +55,8 @@ class EmbeddedBrokerKillIT {
             List<String> before = List.copyOf(acknowledged);
             broker = start();
 
-            assertThat(broker.ready(1)).as("address").isEqualTo(bootstrap);
-            assertThat(broker.ready(2)).as("cluster").isEqualTo(clusterId);
+            assertThat(broker.said(READY).group(1)).as("address").isEqualTo(bootstrap);
+            assertThat(broker.said(READY).group(2)).as("cluster").isEqualTo(clusterId);
             assertThat(lost(bootstrap, "first", before)).isEmpty();
             until(() -> sent.size() == MANY);
             producer.flush();
@@ -70,7 +70,7 @@ class EmbeddedBrokerKillIT {
     @Test
     void aGroupGoesOnWhereItWasBeforeTheKill() throws Exception {
         ChildProgram broker = start();
-        String bootstrap = broker.ready(1);
+        String bootstrap = broker.said(READY).group(1);
         TestClients.createTopic(bootstrap, 1);
         try (KafkaProducer<String, String> producer = TestClients.producer(bootstrap, Map.of())) {
             producer.send(new ProducerRecord<>(TestClients.TOPIC, "before")).get();
@@ -92,7 +92,7 @@ class EmbeddedBrokerKillIT {
     @Test
     void aTransactionThatWasOpenAtTheKillIsNeverRead() throws Exception {
         ChildProgram broker = start();
-        String bootstrap = broker.ready(1);
+        String bootstrap = broker.said(READY).group(1);
         TestClients.createTopic(bootstrap, 1);
         Map<String, Object> transactional = Map.of("transactional.id", "t");
         try (KafkaProducer<String, String> producer = TestClients.producer(bootstrap, transactional)) {
@@ -122,7 +122,7 @@ class EmbeddedBrokerKillIT {
     @Test
     void offsetsOfTransactionsThatWereOpenAtTheKillDoNotStayPending() throws Exception {
         ChildProgram broker = start();
-        String bootstrap = broker.ready(1);
+        String bootstrap = broker.said(READY).group(1);
         TestClients.createTopic(bootstrap, PARTITIONS);
         List<KafkaProducer<String, String>> producers = new ArrayList<>();
         try {
@@ -170,8 +170,16 @@ class EmbeddedBrokerKillIT {
         return "group-" + number;
     }
 
-    private ChildProgram start() throws Exception {
-        return ChildProgram.start(EmbeddedBrokerMain.class, READY, "--dir", directory.toString(), "--port", "0");
+    private ChildProgram start() {
+        ChildProgram started = ChildProgram.start(
+                directory,
+                EmbeddedBrokerMain.class,
+                "--dir",
+                directory.resolve("data").toString(),
+                "--port",
+                "0");
+        started.said(READY);
+        return started;
     }
 
     /** Sets, since AssertJ compares each of so many records with each other. */

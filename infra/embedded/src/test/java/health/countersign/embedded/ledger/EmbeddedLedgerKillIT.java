@@ -1,11 +1,12 @@
 package health.countersign.embedded.ledger;
 
+import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.embedded.ChildProgram;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.Wallet;
+import health.countersign.processes.ChildProgram;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,13 +33,13 @@ class EmbeddedLedgerKillIT {
 
     @AfterEach
     void closeVertx() throws Exception {
-        vertx.close().await(120, TimeUnit.SECONDS);
+        await(vertx.close());
     }
 
     @Test
     void whatWasAnsweredAsCommittedSurvivesKillsInTheMiddleOfWork() throws Exception {
         ChildProgram node = start();
-        String address = node.ready(1);
+        String address = node.said(READY).group(1);
         try {
             for (int round = 1; round <= 3; round++) {
                 NodeClient client = new NodeClient(vertx, URI.create(address));
@@ -53,7 +53,7 @@ class EmbeddedLedgerKillIT {
                 Map<String, Transaction> before = Map.copyOf(committed);
                 node = start();
 
-                assertThat(node.ready(1)).as("address").isEqualTo(address);
+                assertThat(node.said(READY).group(1)).as("address").isEqualTo(address);
                 assertThat(chainOf(address)).containsAll(before.keySet()).doesNotHaveDuplicates();
                 continueFrom(address, before.values().iterator().next());
             }
@@ -62,9 +62,18 @@ class EmbeddedLedgerKillIT {
         }
     }
 
-    private ChildProgram start() throws Exception {
-        return ChildProgram.start(
-                EmbeddedLedgerMain.class, READY, "--dir", directory.toString(), "--port", "0", "--events-port", "0");
+    private ChildProgram start() {
+        ChildProgram started = ChildProgram.start(
+                directory,
+                EmbeddedLedgerMain.class,
+                "--dir",
+                directory.resolve("data").toString(),
+                "--port",
+                "0",
+                "--events-port",
+                "0");
+        started.said(READY);
+        return started;
     }
 
     /** Adds one transaction after the other to a chain, until the node is gone. */

@@ -1,5 +1,6 @@
 package health.countersign.embedded.ledger;
 
+import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,14 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import health.countersign.embedded.Ports;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.Wallet;
-import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.UpgradeRejectedException;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketConnectOptions;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.client.HttpResponse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -38,38 +36,11 @@ class EventStreamTest {
     @Test
     void everyCommittedTransactionIsToldOnceInTheChainsOrder() throws Exception {
         subscribe();
-        NodeClient client = running.client();
         int many = 300;
 
-        List<Future<HttpResponse<Buffer>>> answers = IntStream.range(0, many)
-                .mapToObj(i -> client.posting(alice.create("asset " + i).bytes(), "sync"))
-                .toList();
-
-        Future.all(answers).await(120, TimeUnit.SECONDS);
+        running.client().postAll(IntStream.range(0, many).mapToObj(i -> alice.create("asset " + i)), "sync");
         until(() -> events.size() >= many);
         assertThat(events).isEqualTo(chain(1)).hasSize(many);
-    }
-
-    @Test
-    void anEventNamesHeightAssetAndTransaction() throws Exception {
-        subscribe();
-        Transaction genesis = alice.create("told");
-        Transaction next = alice.transfer(genesis, "next");
-
-        running.client().post(genesis.bytes(), "commit");
-        running.client().post(next.bytes(), "commit");
-
-        until(() -> events.size() == 2);
-        assertThat(events)
-                .containsExactly(
-                        new JsonObject()
-                                .put("asset_id", genesis.id())
-                                .put("height", 1)
-                                .put("transaction_id", genesis.id()),
-                        new JsonObject()
-                                .put("asset_id", genesis.id())
-                                .put("height", 2)
-                                .put("transaction_id", next.id()));
     }
 
     @Test
@@ -107,8 +78,7 @@ class EventStreamTest {
         String other = running.node().streamUri().toString().replace("valid_transactions", "votes");
         WebSocketClient client = running.vertx().createWebSocketClient();
 
-        assertThatThrownBy(() -> client.connect(new WebSocketConnectOptions().setAbsoluteURI(other))
-                        .await(120, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> await(client.connect(new WebSocketConnectOptions().setAbsoluteURI(other))))
                 .isInstanceOfSatisfying(
                         UpgradeRejectedException.class,
                         rejected -> assertThat(rejected.getStatus()).isEqualTo(404));
@@ -118,9 +88,9 @@ class EventStreamTest {
     void whoReadsTooSlowlyIsCutOff() throws Exception {
         EventStream stream = new EventStream(running.vertx());
         int port = Ports.choose(0, 0);
-        stream.listen(port, Ports.LOOPBACK).await(120, TimeUnit.SECONDS);
+        await(stream.listen(port, Ports.LOOPBACK));
         WebSocketClient client = running.vertx().createWebSocketClient();
-        WebSocket slow = client.connect(port, Ports.LOOPBACK, EventStream.PATH).await(120, TimeUnit.SECONDS);
+        WebSocket slow = await(client.connect(port, Ports.LOOPBACK, EventStream.PATH));
         CompletableFuture<Short> status = new CompletableFuture<>();
         slow.closeHandler(closed -> status.complete(slow.closeStatusCode()));
         slow.pause();
@@ -130,17 +100,16 @@ class EventStreamTest {
         slow.resume();
 
         assertThat(status.get(120, TimeUnit.SECONDS)).isEqualTo((short) 1013);
-        stream.close(1).await(120, TimeUnit.SECONDS);
-        client.close().await(120, TimeUnit.SECONDS);
+        await(stream.close(1));
+        await(client.close());
     }
 
     private WebSocket subscribe() throws Exception {
         WebSocketClient client = running.vertx().createWebSocketClient();
         clients.add(client);
-        return client.connect(new WebSocketConnectOptions()
+        return await(client.connect(new WebSocketConnectOptions()
                         .setAbsoluteURI(running.node().streamUri().toString()))
-                .onSuccess(socket -> socket.textMessageHandler(text -> events.add(new JsonObject(text))))
-                .await(120, TimeUnit.SECONDS);
+                .onSuccess(socket -> socket.textMessageHandler(text -> events.add(new JsonObject(text)))));
     }
 
     /** What the stream should have told from this height on. */

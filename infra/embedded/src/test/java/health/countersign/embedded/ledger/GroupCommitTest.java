@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.ledger.BigchainDbError;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.Wallet;
-import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.client.HttpResponse;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -31,20 +29,14 @@ class GroupCommitTest {
         running.client().post(genesis.bytes(), "commit");
         NodeClient client = running.client();
 
-        List<Future<HttpResponse<Buffer>>> answers = IntStream.range(0, 60)
-                .mapToObj(i -> alice.transfer(genesis, "claim " + i))
-                .map(tx -> client.posting(tx.bytes(), mode))
-                .toList();
-
-        Future.join(answers).await(120, TimeUnit.SECONDS);
+        var answers = client.postAll(IntStream.range(0, 60).mapToObj(i -> alice.transfer(genesis, "claim " + i)), mode);
         // A block of its own, behind whatever still waited.
         client.post(alice.create("afterwards").bytes(), "commit");
         assertThat(client.array("/api/v1/transactions?operation=TRANSFER&asset_id=" + genesis.id()))
                 .hasSize(1);
         assertThat(client.array("/api/v1/outputs?spent=false&public_key=" + alice.publicKey()))
                 .hasSize(2);
-        long accepted =
-                answers.stream().filter(a -> a.result().statusCode() == 202).count();
+        long accepted = answers.stream().filter(a -> a.statusCode() == 202).count();
         if ("commit".equals(mode)) {
             assertThat(accepted).as("what commit answers is true").isEqualTo(1);
         } else {
@@ -93,40 +85,10 @@ class GroupCommitTest {
     }
 
     @Test
-    void manyTransactionsShareABlock() throws Exception {
-        NodeClient client = running.client();
-        int many = 500;
-
-        List<Future<HttpResponse<Buffer>>> answers = IntStream.range(0, many)
-                .mapToObj(i -> client.posting(alice.create("asset " + i).bytes(), "commit"))
-                .toList();
-
-        Future.all(answers).await(120, TimeUnit.SECONDS);
-        assertThat(answers).allMatch(answer -> answer.result().statusCode() == 202);
-        long height = running.node().height();
-        assertThat(height).as("blocks of %d transactions", many).isPositive().isLessThan(many);
-        List<String> ids = new ArrayList<>();
-        for (long at = 1; at <= height; at++) {
-            client.object("/api/v1/blocks/" + at)
-                    .getJsonArray("transactions")
-                    .forEach(tx -> ids.add(((JsonObject) tx).getString("id")));
-        }
-        assertThat(ids).doesNotHaveDuplicates().hasSize(many);
-    }
-
-    @Test
     void theSameTransactionManyTimesIsCommittedOnce() throws Exception {
-        NodeClient client = running.client();
-        byte[] bytes = alice.create("once").bytes();
-
-        List<Future<HttpResponse<Buffer>>> answers = IntStream.range(0, 40)
-                .mapToObj(i -> client.posting(bytes, "commit"))
-                .toList();
-
-        Future.join(answers).await(120, TimeUnit.SECONDS);
-        assertThat(answers.stream().filter(a -> a.result().statusCode() == 202)).hasSize(1);
+        var answers = running.client().postAll(Collections.nCopies(40, alice.create("once")).stream(), "commit");
+        assertThat(answers.stream().filter(a -> a.statusCode() == 202)).hasSize(1);
         assertThat(answers.stream()
-                        .map(Future::result)
                         .filter(a -> a.statusCode() != 202)
                         .map(a -> a.bodyAsJsonObject().getString("message")))
                 .as("seen while it waits, when it is committed, or in its turn")

@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.Wallet;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+/** What the contract of all nodes, in {@code infra/bigchaindb}, does not ask. */
 class LedgerQueriesTest {
     @RegisterExtension
     final NodeExtension running = new NodeExtension();
@@ -29,54 +28,15 @@ class LedgerQueriesTest {
     }
 
     @Test
-    void anAssetsTransactionsComeInTheChainsOrder() throws Exception {
+    void anOperationIsReadInAnyCaseAndNarrowsTheLastTransaction() throws Exception {
         commitAll();
 
-        assertThat(ids("/api/v1/transactions?asset_id=" + genesis.id()))
-                .containsExactly(genesis.id(), second.id(), third.id());
-        assertThat(ids("/api/v1/transactions?operation=transfer&asset_id=" + genesis.id()))
+        assertThat(ids("/api/v1/transactions/?operation=transfer&asset_id=" + genesis.id()))
                 .containsExactly(second.id(), third.id());
-        assertThat(ids("/api/v1/transactions/?operation=CREATE&asset_id=" + genesis.id()))
-                .containsExactly(genesis.id());
-        assertThat(ids("/api/v1/transactions?asset_id=" + "0".repeat(64))).isEmpty();
-    }
-
-    @Test
-    void theLastTransactionIsTheHeadOfTheChain() throws Exception {
-        commitAll();
-
-        assertThat(ids("/api/v1/transactions?last_tx=true&asset_id=" + genesis.id()))
-                .containsExactly(third.id());
         assertThat(ids("/api/v1/transactions?last_tx=true&operation=CREATE&asset_id=" + genesis.id()))
                 .containsExactly(genesis.id());
         assertThat(ids("/api/v1/transactions?last_tx=true&operation=TRANSFER&asset_id=" + other.id()))
                 .isEmpty();
-    }
-
-    @Test
-    void outputsAreFoundByPublicKey() throws Exception {
-        commitAll();
-        String outputs = "/api/v1/outputs?public_key=" + alice.publicKey();
-
-        assertThat(outputs(outputs)).containsExactly(genesis.id(), other.id(), second.id(), third.id());
-        assertThat(outputs(outputs + "&spent=true")).containsExactly(genesis.id(), second.id());
-        assertThat(outputs(outputs + "&spent=false")).containsExactly(other.id(), third.id());
-        assertThat(outputs("/api/v1/outputs?public_key=" + new Wallet().publicKey()))
-                .isEmpty();
-    }
-
-    @Test
-    void blocksAreReadByHeightAndFoundByTransaction() throws Exception {
-        commitAll();
-
-        JsonObject block = running.client().object("/api/v1/blocks/3");
-        assertThat(block.getLong("height")).isEqualTo(3);
-        assertThat(block.getJsonArray("transactions")).containsExactly(json(second));
-        assertThat(running.client().array("/api/v1/blocks?transaction_id=" + second.id()))
-                .containsExactly(3);
-        assertThat(running.client().array("/api/v1/blocks?transaction_id=unknown"))
-                .isEmpty();
-        assertThat(running.client().get("/api/v1/blocks/5").statusCode()).isEqualTo(404);
     }
 
     @Test
@@ -91,14 +51,6 @@ class LedgerQueriesTest {
         assertThat(ids("/api/v1/metadata?search=third%20second")).containsExactly(second.id(), third.id());
         assertThat(ids("/api/v1/metadata?search=third%20second&limit=1")).containsExactly(second.id());
         assertThat(ids("/api/v1/assets?search=hell")).isEmpty();
-    }
-
-    @Test
-    void anUnknownTransactionIsNotFound() throws Exception {
-        assertThat(running.client().object("/api/v1/transactions/" + genesis.id()))
-                .isEqualTo(new JsonObject().put("message", "Not found").put("status", 404));
-        assertThat(running.client().get("/api/v1/transactions/nonsense").statusCode())
-                .isEqualTo(404);
     }
 
     @Test
@@ -151,14 +103,5 @@ class LedgerQueriesTest {
 
     private Stream<String> ids(String path) throws Exception {
         return running.client().array(path).stream().map(tx -> ((JsonObject) tx).getString("id"));
-    }
-
-    private Stream<String> outputs(String path) throws Exception {
-        JsonArray outputs = running.client().array(path);
-        return outputs.stream().map(output -> ((JsonObject) output).getString("transaction_id"));
-    }
-
-    private static JsonObject json(Transaction tx) {
-        return new JsonObject(Buffer.buffer(tx.bytes()));
     }
 }

@@ -1,5 +1,8 @@
 package health.countersign.embedded.ledger;
 
+import static health.countersign.processes.Eventually.await;
+
+import health.countersign.ledger.Transaction;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -9,7 +12,8 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
 import java.net.URI;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Speaks to a node over HTTP, as a stranger would. */
 final class NodeClient {
@@ -28,19 +32,25 @@ final class NodeClient {
         return client.postAbs(node + "/api/v1/transactions?mode=" + mode).sendBuffer(Buffer.buffer(json));
     }
 
-    HttpResponse<Buffer> post(byte[] json, String mode) throws Exception {
-        return posting(json, mode).await(120, TimeUnit.SECONDS);
+    HttpResponse<Buffer> post(byte[] json, String mode) {
+        return await(posting(json, mode));
     }
 
-    HttpResponse<Buffer> get(String path) throws Exception {
-        return client.getAbs(node + path).send().await(120, TimeUnit.SECONDS);
+    /** All at once; the answers, in their order. */
+    List<HttpResponse<Buffer>> postAll(Stream<Transaction> all, String mode) {
+        return await(Future.all(all.map(tx -> posting(tx.bytes(), mode)).toList()))
+                .list();
     }
 
-    JsonArray array(String path) throws Exception {
+    HttpResponse<Buffer> get(String path) {
+        return await(client.getAbs(node + path).send());
+    }
+
+    JsonArray array(String path) {
         return get(path).bodyAsJsonArray();
     }
 
-    JsonObject object(String path) throws Exception {
+    JsonObject object(String path) {
         return get(path).bodyAsJsonObject();
     }
 }

@@ -1,12 +1,12 @@
 package health.countersign.embedded.ledger;
 
+import static health.countersign.processes.Eventually.await;
+
 import health.countersign.ledger.Wallet;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -28,13 +28,12 @@ final class NodeExtension implements BeforeEachCallback, AfterEachCallback {
     }
 
     private void start() throws Exception {
-        node = EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory), Wallet.ED25519)
-                .await(120, TimeUnit.SECONDS);
+        node = await(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory), Wallet.ED25519));
         client = new NodeClient(vertx, node.uri());
     }
 
     void restart() throws Exception {
-        node.close().await(120, TimeUnit.SECONDS);
+        await(node.close());
         start();
     }
 
@@ -57,13 +56,9 @@ final class NodeExtension implements BeforeEachCallback, AfterEachCallback {
     @Override
     public void afterEach(ExtensionContext context) throws Exception {
         if (node != null) {
-            node.close().await(120, TimeUnit.SECONDS);
+            await(node.close());
         }
-        vertx.close().await(120, TimeUnit.SECONDS);
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        await(vertx.close());
+        PathUtils.deleteDirectory(directory);
     }
 }

@@ -3,7 +3,6 @@ package health.countersign.app.cluster;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Accepted;
 import health.countersign.app.command.Said;
@@ -17,6 +16,7 @@ import health.countersign.app.demo.Visit;
 import health.countersign.app.laptop.LaptopPorts;
 import health.countersign.app.leak.LeakCheck;
 import health.countersign.client.Change;
+import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyText;
 import health.countersign.domain.Role;
@@ -26,6 +26,7 @@ import health.countersign.lab.Usual;
 import health.countersign.lab.run.AnyProgram;
 import health.countersign.member.keys.Agreement;
 import health.countersign.processes.FreePorts;
+import io.vertx.core.Future;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -33,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class SeparateProgramsIT {
     private static final OrganizationId AUTHOR = new OrganizationId("hospital-a");
-    private static final long PATIENCE_SECONDS = 240;
 
     @TempDir
     Path directory;
@@ -93,10 +92,13 @@ class SeparateProgramsIT {
                     .findFirst()
                     .orElseThrow();
             validator.process().kill();
-            Accepted changed = change(visit.clients(), opened.card(), patient);
+            Change finding = Change.of("finding").entry(FhirSamples.observation("weight", patient, 70));
+            Future<Response> taken = visit.clients()
+                    .members()
+                    .submit(AUTHOR, opened.card(), finding, UUID.randomUUID().toString());
+            await(taken);
             validator.restart();
-
-            assertThat(isCommitted(visit.clients(), changed)).isTrue();
+            await(Usual.committed(visit.clients(), taken));
             return validator;
         }
     }
@@ -156,21 +158,5 @@ class SeparateProgramsIT {
         ConsortiumProcesses programs = new ConsortiumProcesses(files.log().getParent());
         programs.start(folder, ports, name -> {});
         return programs;
-    }
-
-    private static Accepted change(ConsortiumClients clients, String card, String patient) throws Exception {
-        Change finding = Change.of("finding")
-                .entry(FhirSamples.observation(UUID.randomUUID().toString(), patient, 70));
-        return clients.members()
-                .submit(AUTHOR, card, finding, UUID.randomUUID().toString())
-                .map(Accepted::of)
-                .await(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    }
-
-    private static boolean isCommitted(ConsortiumClients clients, Accepted change) throws Exception {
-        return clients.outcomes()
-                .of(change.change())
-                .await(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                .isCommitted();
     }
 }

@@ -178,18 +178,7 @@ class FoundingApartTest {
     void aCorrectedNameKeepsTheKeysAndMakesAnotherDraft() {
         String key = read(root.resolve("ward/organizations/ward/keys/seal.key"));
 
-        run(
-                        "prepare",
-                        root.resolve("ward"),
-                        "--id",
-                        "ward",
-                        "--name",
-                        "Station Süd",
-                        "--role",
-                        "medical",
-                        "--url",
-                        "https://ward.example")
-                .ok();
+        prepare("ward", "ward", "Station~Süd", "medical").ok();
 
         Path second = root.resolve("second.json");
         assertThat(draft(second).ok().text()).contains("Station Süd");
@@ -199,18 +188,7 @@ class FoundingApartTest {
 
     @Test
     void anEmptyNameLeavesNoKeysThatWouldBeInTheWay() {
-        run(
-                        "prepare",
-                        root.resolve("new"),
-                        "--id",
-                        "new",
-                        "--name",
-                        " ",
-                        "--role",
-                        "medical",
-                        "--url",
-                        "https://new.example")
-                .is(Exit.USAGE, "the name of the organization is empty");
+        prepare("new", "new", "~", "medical").is(Exit.USAGE, "the name of the organization is empty");
 
         prepare("new", "new", "medical").ok();
     }
@@ -270,17 +248,12 @@ class FoundingApartTest {
     }
 
     private Said prepare(String directory, String id, String role) {
-        return run(
-                "prepare",
-                root.resolve(directory),
-                "--id",
-                id,
-                "--name",
-                id,
-                "--role",
-                role,
-                "--url",
-                "https://%s.example".formatted(id));
+        return prepare(directory, id, id, role);
+    }
+
+    private Said prepare(String directory, String id, String name, String role) {
+        String command = "consortium prepare @%s --id %s --name %s --role %s --url https://%2$s.example";
+        return Said.at(root, command.formatted(directory, id, name, role));
     }
 
     private Said draft(Path out) {

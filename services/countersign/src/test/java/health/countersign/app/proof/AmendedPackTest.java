@@ -3,11 +3,12 @@ package health.countersign.app.proof;
 import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static health.countersign.ledger.LaptopEpoch.FIRST;
+import static health.countersign.ledger.LaptopEpoch.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.console.Exit;
-import health.countersign.app.proof.IndependentVerifier.Answer;
 import health.countersign.domain.Additions;
 import health.countersign.domain.Batch;
 import health.countersign.domain.CanonicalJson;
@@ -53,7 +54,7 @@ class AmendedPackTest {
         independent = IndependentVerifier.compile(Files.createDirectory(directory.resolve("classes")));
         trusted = Files.write(
                 directory.resolve("consortium.json"),
-                CanonicalJson.bytes(Town.FIRST.consortium().tree()));
+                CanonicalJson.bytes(FIRST.consortium().tree()));
     }
 
     @Test
@@ -63,7 +64,7 @@ class AmendedPackTest {
         assertThat(lines.subList(1, 5))
                 .containsExactly(
                         "amendment to version 2 (%s): the same members and keys"
-                                .formatted(Town.SECOND.amendment().fingerprint()),
+                                .formatted(SECOND.amendment().fingerprint()),
                         "amendment to version 3 (%s): pharmacy joined; hospital-b left; clinic, insurer got new keys"
                                 .formatted(Town.THIRD.amendment().fingerprint()),
                         "lane 0: valid, 3 transactions, 0 changes",
@@ -75,9 +76,9 @@ class AmendedPackTest {
     @Test
     void bothSayWhatWasErased() throws Exception {
         Town town = new Town().second();
-        Header erasure = LaptopEpoch.with(
-                town.addition(Town.SECOND, CLINIC).header(), Additions.of(new Erasure(true, List.of())));
-        town.lane.add(Town.SECOND.endorsed(erasure));
+        Header erasure =
+                LaptopEpoch.with(town.addition(SECOND, CLINIC).header(), Additions.of(new Erasure(true, List.of())));
+        town.lane.add(SECOND.endorsed(erasure));
 
         assertThat(bothSay(town.pack(), Exit.OK))
                 .anyMatch(line -> line.contains(ChangeId.of(town.opening).hex())
@@ -126,9 +127,9 @@ class AmendedPackTest {
     @ParameterizedTest
     @CsvSource({"0, 5", "1, 1", "2, 0", "3, 0", "4, 0", "5, 1"})
     void theLedgerMayChangeItsValidatorsOneVersionEarlyOrLate(int firstOfNew, int flaws) throws Exception {
-        LoneValidator old = new LoneValidator(Town.FIRST.laptop().key(CLINIC, "node"));
-        LoneValidator next = new LoneValidator(Town.FIRST.laptop().key(INSURER, "node"));
-        LaptopEpoch first = LaptopEpoch.first(Town.FIRST.laptop(), old.chain());
+        LoneValidator old = new LoneValidator(FIRST.laptop().key(CLINIC, "node"));
+        LoneValidator next = new LoneValidator(FIRST.laptop().key(INSURER, "node"));
+        LaptopEpoch first = LaptopEpoch.first(FIRST.laptop(), old.chain());
         LaptopLane lane = new LaptopLane(first, 0).enter(first.amend().agreed());
         lane.enter(lane.epoch().amend().onChain(next.chain()).agreed());
         lane.enter(lane.epoch().amend().agreed()).enter(lane.epoch().amend().agreed());
@@ -144,10 +145,7 @@ class AmendedPackTest {
             writer.finish(CanonicalJson.bytes(first.consortium().tree()));
         }
 
-        Answer ours = OurVerifier.judge(pack);
-
-        assertThat(independent.judge(pack)).isEqualTo(ours);
-        assertThat(ours.lines())
+        assertThat(independent.bothSay(pack).lines())
                 .contains("ledger lone: 8 valid blocks, signed by more than two thirds of the validators of their time")
                 .filteredOn(line -> line.startsWith(" "))
                 .hasSize(flaws)
@@ -176,10 +174,7 @@ class AmendedPackTest {
 
     private static void spoilEpochs(Town town) {
         Batch epoch = town.first.batch(
-                List.of(),
-                List.of(),
-                List.of(),
-                Town.SECOND.amend().reaching(CLINIC).agreed());
+                List.of(), List.of(), List.of(), SECOND.amend().reaching(CLINIC).agreed());
         spoil(
                 town.first,
                 epoch,
@@ -197,8 +192,8 @@ class AmendedPackTest {
     }
 
     private static void spoilHandovers(Town town) {
-        Header handover = Town.SECOND.handover(town.opening, HOSPITAL_A, CLINIC, HOSPITAL_A, INSURER);
-        Batch numbered = town.lane.batch(Town.SECOND.endorsed(handover));
+        Header handover = SECOND.handover(town.opening, HOSPITAL_A, CLINIC, HOSPITAL_A, INSURER);
+        Batch numbered = town.lane.batch(SECOND.endorsed(handover));
         spoil(
                 town.lane,
                 numbered,
@@ -240,10 +235,6 @@ class AmendedPackTest {
     }
 
     private static List<String> bothSay(PackFiles files, int exit) throws Exception {
-        Path pack = files.write(directory.resolve("pack.zip"));
-        Answer ours = OurVerifier.judge(pack, trusted);
-        assertThat(ours.exit()).as(String.join("\n", ours.lines())).isEqualTo(exit);
-        assertThat(independent.judge(pack, trusted)).isEqualTo(ours);
-        return ours.lines();
+        return independent.bothSay(exit, files.write(directory.resolve("pack.zip")), trusted);
     }
 }

@@ -1,14 +1,14 @@
 package health.countersign.app.proof;
 
-import static health.countersign.app.proof.Town.FIRST;
-import static health.countersign.app.proof.Town.PHARMACY;
-import static health.countersign.app.proof.Town.SECOND;
 import static health.countersign.app.proof.Town.THIRD;
 import static health.countersign.ledger.LaptopConsortium.BILLING;
 import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static health.countersign.ledger.LaptopConsortium.PHARMACY;
+import static health.countersign.ledger.LaptopEpoch.FIRST;
+import static health.countersign.ledger.LaptopEpoch.SECOND;
 
 import health.countersign.domain.Additions;
 import health.countersign.domain.Amendment;
@@ -174,9 +174,9 @@ record EpochTampering(String name, List<String> codes, Consumer<Town> forge) {
     }
 
     private static List<EpochTampering> laterForms() {
-        Additions reader = new Additions(Optional.empty(), List.of(Town.PHARMACY), List.of(), Optional.empty());
+        Additions reader = new Additions(Optional.empty(), List.of(PHARMACY), List.of(), Optional.empty());
         Additions card = Additions.of(new Erasure(true, List.of()));
-        Additions withOther = Additions.of(new Erasure(true, List.of(Town.PHARMACY)));
+        Additions withOther = Additions.of(new Erasure(true, List.of(PHARMACY)));
         return List.of(
                 of("a reader by consent", town -> town.third().lane.add(added(town, THIRD, reader))),
                 of(
@@ -191,7 +191,7 @@ record EpochTampering(String name, List<String> codes, Consumer<Town> forge) {
                 inThird("an erasure without a former reader", town -> added(town, THIRD, withOther), "quorum"),
                 of("an erasure with a former reader", town -> {
                     EndorsedChange erasure = added(town, THIRD, withOther);
-                    town.third().lane.add(approvedBy(erasure, BILLING, HOSPITAL_A, INSURER, Town.PHARMACY));
+                    town.third().lane.add(approvedBy(erasure, BILLING, HOSPITAL_A, INSURER, PHARMACY));
                 }),
                 inThird(
                         "identity is erased alone",

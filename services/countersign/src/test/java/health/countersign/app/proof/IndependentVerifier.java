@@ -18,16 +18,10 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** {@code infra/verify/Verify.java}, compiled by itself and with nothing of ours on its class path. */
-public final class IndependentVerifier {
+public record IndependentVerifier(Method run) {
     /** The one source file. */
     public static final Path SOURCE =
             Path.of("").toAbsolutePath().getParent().getParent().resolve("infra/verify/Verify.java");
-
-    private final Method run;
-
-    private IndependentVerifier(Method run) {
-        this.run = run;
-    }
 
     /** What it answered. */
     public record Answer(int exit, List<String> lines) {}
@@ -56,6 +50,20 @@ public final class IndependentVerifier {
                 .getDeclaredMethod("run", String[].class, PrintStream.class, PrintStream.class);
         run.setAccessible(true);
         return new IndependentVerifier(run);
+    }
+
+    /** What it and ours say of a pack, which must be the same, and end so. */
+    List<String> bothSay(int exit, Path pack, Path... trusted) throws ReflectiveOperationException {
+        Answer said = bothSay(pack, trusted);
+        assertThat(said.exit()).as(String.join("\n", said.lines())).isEqualTo(exit);
+        return said.lines();
+    }
+
+    Answer bothSay(Path pack, Path... trusted) throws ReflectiveOperationException {
+        Answer ours = OurVerifier.judge(pack, trusted);
+        assertThat(judge(Stream.concat(Stream.of(pack), Stream.of(trusted)).toArray(Path[]::new)))
+                .isEqualTo(ours);
+        return ours;
     }
 
     /** Lets it judge a pack, without a process of its own. */

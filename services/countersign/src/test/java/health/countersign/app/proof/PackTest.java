@@ -86,10 +86,8 @@ class PackTest {
                         small.sealed(small.opening, small.endorsed(small.medicalStart())), small.openingContent)
                 .write(directory.resolve("unread.zip"));
 
-        assertThat(ours(read).exit()).isEqualTo(Exit.OK);
-        assertThat(ours(unread).lines()).anyMatch(line -> line.contains("quorum, "));
-        assertThat(independent.judge(read)).isEqualTo(ours(read));
-        assertThat(independent.judge(unread)).isEqualTo(ours(unread));
+        independent.bothSay(Exit.OK, read);
+        assertThat(independent.bothSay(Exit.NO, unread)).anyMatch(line -> line.contains("quorum, "));
     }
 
     /** Attacks on others never make a patient's record look false, and those on hers always do. */
@@ -174,20 +172,17 @@ class PackTest {
         Path good = village.good().write(directory.resolve("good.zip"));
         Path holding =
                 village.good().put("consortium.json", Files.readAllBytes(file)).write(directory.resolve("holding.zip"));
-        assertThat(independent.judge(good, file)).isEqualTo(ours(good, file));
-        assertThat(independent.judge(holding, trusted)).isEqualTo(ours(holding, trusted));
-        return List.of(ours(good, file).exit(), ours(holding, trusted).exit());
+        return List.of(
+                independent.bothSay(good, file).exit(),
+                independent.bothSay(holding, trusted).exit());
     }
 
     @Test
     void aForeignConsortiumIsNoticedOnlyByThoseWhoKnowTheirOwn() throws Exception {
         Path foreign = new Village("mallory", 1).good().write(directory.resolve("foreign.zip"));
 
-        Answer alone = ours(foreign);
-
-        assertThat(alone.exit()).isEqualTo(Exit.OK);
-        assertThat(alone.lines().get(0)).contains("mallory", "from the pack itself, compare it");
-        assertThat(independent.judge(foreign)).isEqualTo(alone);
+        assertThat(independent.bothSay(Exit.OK, foreign).get(0))
+                .contains("mallory", "from the pack itself, compare it");
     }
 
     @Test
@@ -202,10 +197,9 @@ class PackTest {
             file.getValue()[random.nextInt(file.getValue().length)] ^= (byte) (1 << random.nextInt(8));
             Path pack = flipped.write(directory.resolve("flipped.zip"));
 
-            Answer ours = ours(pack);
-
-            assertThat(ours.exit()).as("%d: %s", i, file.getKey()).isIn(Exit.NO, Exit.USAGE);
-            assertThat(independent.judge(pack)).as("%d: %s", i, file.getKey()).isEqualTo(ours);
+            assertThat(independent.bothSay(pack).exit())
+                    .as("%d: %s", i, file.getKey())
+                    .isIn(Exit.NO, Exit.USAGE);
         }
     }
 
@@ -221,7 +215,7 @@ class PackTest {
     void aFileThatIsNoZipIsNoPack() throws Exception {
         Path file = Files.writeString(directory.resolve("none.zip"), "PK but no more");
 
-        assertThat(ours(file).exit()).isEqualTo(Exit.USAGE);
+        assertThat(OurVerifier.judge(file).exit()).isEqualTo(Exit.USAGE);
         assertThat(independent.judge(file).exit()).isEqualTo(Exit.USAGE);
     }
 
@@ -231,7 +225,7 @@ class PackTest {
         Path good = village.good().write(directory.resolve("good.zip"));
         Path bad = Tampering.named("too few approvals").forge().apply(village).write(directory.resolve("bad.zip"));
 
-        assertThat(IndependentVerifier.launch(good, trusted)).isEqualTo(ours(good, trusted));
+        assertThat(IndependentVerifier.launch(good, trusted)).isEqualTo(OurVerifier.judge(good, trusted));
         assertThat(IndependentVerifier.launch(bad).exit()).isEqualTo(Exit.NO);
     }
 
@@ -257,7 +251,7 @@ class PackTest {
                 .start();
         String said = new String(process.getInputStream().readAllBytes(), UTF_8);
 
-        assertThat(new Answer(process.waitFor(), said.lines().toList())).isEqualTo(ours(good, trusted));
+        assertThat(new Answer(process.waitFor(), said.lines().toList())).isEqualTo(OurVerifier.judge(good, trusted));
     }
 
     @Test
@@ -280,14 +274,6 @@ class PackTest {
     }
 
     private static List<String> bothSay(PackFiles files, int exit) throws Exception {
-        Path pack = files.write(directory.resolve("pack.zip"));
-        Answer ours = ours(pack, trusted);
-        assertThat(ours.exit()).as(String.join("\n", ours.lines())).isEqualTo(exit);
-        assertThat(independent.judge(pack, trusted)).isEqualTo(ours);
-        return ours.lines();
-    }
-
-    private static Answer ours(Path pack, Path... consortium) {
-        return OurVerifier.judge(pack, consortium);
+        return independent.bothSay(exit, files.write(directory.resolve("pack.zip")), trusted);
     }
 }

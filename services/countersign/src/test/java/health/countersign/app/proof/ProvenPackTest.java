@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.console.Exit;
-import health.countersign.app.proof.IndependentVerifier.Answer;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Consortium;
@@ -155,10 +154,7 @@ class ProvenPackTest {
                         new LedgerChain("another", own.chain().orElseThrow().validators()));
         Path trusted = Files.write(directory.resolve("other.json"), CanonicalJson.bytes(other.tree()));
 
-        Answer ours = OurVerifier.judge(recorded, trusted);
-
-        assertThat(ours.lines()).anyMatch(line -> line.contains("foreign, "));
-        assertThat(independent.judge(recorded, trusted)).isEqualTo(ours);
+        assertThat(independent.bothSay(recorded, trusted).lines()).anyMatch(line -> line.contains("foreign, "));
     }
 
     @Test
@@ -180,10 +176,7 @@ class ProvenPackTest {
             bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
 
             Path pack = flipped.write(directory.resolve("flipped.zip"));
-            Answer ours = OurVerifier.judge(pack);
-
-            assertThat(ours.exit()).as("%d: %s", i, name).isIn(Exit.NO, Exit.USAGE);
-            assertThat(independent.judge(pack)).as("%d: %s", i, name).isEqualTo(ours);
+            assertThat(independent.bothSay(pack).exit()).as("%d: %s", i, name).isIn(Exit.NO, Exit.USAGE);
         }
     }
 
@@ -275,10 +268,6 @@ class ProvenPackTest {
     }
 
     private static List<String> bothSay(PackFiles files, int exit) throws Exception {
-        Path pack = files.write(directory.resolve("pack.zip"));
-        Answer ours = OurVerifier.judge(pack);
-        assertThat(independent.judge(pack)).isEqualTo(ours);
-        assertThat(ours.exit()).as(String.join("\n", ours.lines())).isEqualTo(exit);
-        return ours.lines();
+        return independent.bothSay(exit, files.write(directory.resolve("pack.zip")));
     }
 }

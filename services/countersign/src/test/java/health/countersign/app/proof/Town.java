@@ -5,6 +5,9 @@ import static health.countersign.ledger.LaptopConsortium.CLINIC;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_A;
 import static health.countersign.ledger.LaptopConsortium.HOSPITAL_B;
 import static health.countersign.ledger.LaptopConsortium.INSURER;
+import static health.countersign.ledger.LaptopConsortium.PHARMACY;
+import static health.countersign.ledger.LaptopEpoch.FIRST;
+import static health.countersign.ledger.LaptopEpoch.SECOND;
 
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Batch;
@@ -22,9 +25,6 @@ import java.util.List;
 
 /** A consortium that gets amended, with one card of the founders that is open. Who forges has all keys. */
 final class Town {
-    static final OrganizationId PHARMACY = new OrganizationId("pharmacy");
-    static final LaptopEpoch FIRST = LaptopEpoch.first(new LaptopConsortium("laptop"));
-    static final LaptopEpoch SECOND = FIRST.amended();
     static final LaptopEpoch THIRD = SECOND.next(SECOND.amend()
             .joining(PHARMACY, "medical")
             .without(HOSPITAL_B)

@@ -2,10 +2,8 @@ package health.countersign.app.review;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.billing.BillingRules;
-import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Finding;
-import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.insurance.InsuranceRules;
 import health.countersign.medical.MedicalRules;
@@ -19,7 +17,6 @@ import health.countersign.member.review.resource.CareCitations;
 import health.countersign.member.review.resource.CitedEntry;
 import health.countersign.member.review.resource.EntryIndex;
 import health.countersign.member.review.resource.FhirReference;
-import health.countersign.member.review.resource.SectionTable;
 import health.countersign.member.review.rule.Facts;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -35,13 +32,12 @@ import java.util.stream.Stream;
 final class Judges {
     private static final Set<Section> ALL = EnumSet.allOf(Section.class);
     private static final Set<Section> NOT_MEDICAL = EnumSet.complementOf(EnumSet.of(Section.MEDICAL));
-    private static final ChangeId EARLIER = new ChangeId("ab".repeat(32));
 
     private final List<CardEntry> card;
 
     /** Of a card that holds these resources. */
     Judges(List<JsonNode> card) {
-        this.card = card.stream().map(Judges::entry).toList();
+        this.card = card.stream().map(CardMemory::entry).toList();
     }
 
     /** The codes with which at least one of them refuses it. */
@@ -68,28 +64,17 @@ final class Judges {
 
     /** What one of them says; nothing if it may not read the section. */
     private Optional<ReviewVerdict> review(JsonNode resource, RuleBook book, Set<Section> reads) {
-        CardEntry entry = entry(resource);
+        CardEntry entry = CardMemory.entry(resource);
         if (!reads.contains(entry.section())) {
             return Optional.empty();
         }
         CardMemory memory = new CardMemory(reads);
-        memory.apply(EARLIER, card);
-        ProposedChange bare = change(entry, Map.of());
+        memory.apply(CardMemory.EARLIER, card);
+        ProposedChange bare = CardMemory.change(entry, Map.of(), citations(entry));
         Map<String, Optional<ChangeId>> touches = new HashMap<>();
         touches.put(entry.name(), memory.find(FhirReference.of(entry.name())).flatMap(CardEntry::version));
         Facts.of(entry, bare).forEach(fact -> touches.put(fact, Optional.empty()));
-        return Optional.of(book.review(change(entry, touches), memory));
-    }
-
-    private ProposedChange change(CardEntry entry, Map<String, Optional<ChangeId>> touches) {
-        return new ProposedChange(
-                new CardId("5a4d1a2c-3f0e-4c9f-9d9e-1f6f2f7f0a11"),
-                entry.section(),
-                new OrganizationId("author"),
-                "test",
-                List.of(entry),
-                touches,
-                citations(entry));
+        return Optional.of(book.review(CardMemory.change(entry, touches, citations(entry)), memory));
     }
 
     /** The care on the card that a claim names, cited. */
@@ -97,13 +82,7 @@ final class Judges {
         return CareCitations.neededBy(claim.resource())
                 .flatMap(found ->
                         card.stream().filter(entry -> found.reference().means(entry.type(), entry.id())))
-                .map(care -> EntryIndex.of(care.resource()).cite(EARLIER))
+                .map(care -> EntryIndex.of(care.resource()).cite(CardMemory.EARLIER))
                 .toList();
-    }
-
-    private static CardEntry entry(JsonNode resource) {
-        return CardEntry.proposed(
-                resource,
-                SectionTable.r4().sectionOf(resource.path("resourceType").asText()));
     }
 }

@@ -4,24 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.member.review.CardMemory;
 import health.countersign.member.review.resource.CareCitations;
 import health.countersign.member.review.resource.EntryIndex;
 import health.countersign.member.review.resource.FhirJson;
 import health.countersign.member.review.resource.FoundReference;
 import health.countersign.processes.Samples;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,21 +28,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What other systems send every day is taken; what is wrong for every hospital is not. */
 class OrdinaryRecordsTest {
-    static Stream<Arguments> cases() throws IOException {
-        try (InputStream in = Objects.requireNonNull(OrdinaryRecordsTest.class.getResourceAsStream("ordinary.json"))) {
-            JsonNode file = FhirJson.read(in.readAllBytes());
-            return elements(file.path("cases")).stream().map(each -> {
-                List<JsonNode> card = new ArrayList<>(List.of(file.path("patient")));
-                card.addAll(elements(each.path("card")));
-                return Arguments.of(each.path("what").asText(), card, each.path("change"), each.path("refused"));
-            });
-        }
+    static Stream<Arguments> cases() {
+        JsonNode file = CardMemory.bundle(OrdinaryRecordsTest.class, "ordinary.json");
+        return file.path("cases").valueStream().map(each -> {
+            List<JsonNode> card = new ArrayList<>(List.of(file.path("patient")));
+            card.addAll(each.path("card").valueStream().toList());
+            return Arguments.of(each.path("what").asText(), card, each.path("change"), each.path("refused"));
+        });
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
     void isJudgedAsAHospitalExpects(String what, List<JsonNode> card, JsonNode change, JsonNode refused) {
-        List<String> expected = elements(refused).stream().map(JsonNode::asText).toList();
+        List<String> expected = refused.valueStream().map(JsonNode::asText).toList();
 
         assertThat(new Judges(card).refusals(change)).containsExactlyElementsOf(expected);
     }
@@ -79,12 +75,11 @@ class OrdinaryRecordsTest {
     @ParameterizedTest
     @CsvSource({"merge-link, m-new", "mother-child, baby1", "child-coverage, child1", "conditional-patient, cond1"})
     void sampleBundlesAreTakenOnTheCardOfTheirPatient(String bundle, String patient) throws IOException {
-        List<JsonNode> resources =
-                elements(read(Samples.folder("records").resolve(bundle + ".json"))
-                                .path("entry"))
-                        .stream()
-                        .map(entry -> entry.path("resource"))
-                        .toList();
+        List<JsonNode> resources = read(Samples.folder("records").resolve(bundle + ".json"))
+                .path("entry")
+                .valueStream()
+                .map(entry -> entry.path("resource"))
+                .toList();
         JsonNode person = resources.stream()
                 .filter(resource -> resource.path("id").asText().equals(patient))
                 .findFirst()
@@ -148,7 +143,8 @@ class OrdinaryRecordsTest {
         if (!name.isEmpty() && Files.exists(file)) {
             return read(file);
         }
-        Optional<JsonNode> contained = elements(resource.path("contained")).stream()
+        Optional<JsonNode> contained = resource.path("contained")
+                .valueStream()
                 .filter(node -> node.path("resourceType").asText().equals("Patient"))
                 .findFirst();
         ObjectNode patient = contained.isPresent() && name.isEmpty()
@@ -179,9 +175,5 @@ class OrdinaryRecordsTest {
 
     private static JsonNode read(Path file) throws IOException {
         return FhirJson.read(Files.readAllBytes(file));
-    }
-
-    private static List<JsonNode> elements(JsonNode array) {
-        return StreamSupport.stream(array.spliterator(), false).toList();
     }
 }

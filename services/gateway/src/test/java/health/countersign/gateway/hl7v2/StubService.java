@@ -10,8 +10,6 @@ import health.countersign.platform.settings.Settings;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * An organization's service as far as the gateway needs it: it checks the structure of what is written, and keeps it.
@@ -128,10 +127,6 @@ final class StubService {
     }
 
     static JsonNode json(String text) {
-        try {
-            return FhirServer.JSON.readTree(text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Uncheck.get(() -> FhirServer.JSON.readTree(text));
     }
 }

@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.gateway.x12.syntax.InterchangeReader;
 import health.countersign.platform.settings.Settings;
 import io.vertx.core.buffer.Buffer;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /** Files with invented people. */
 final class Examples {
@@ -37,10 +36,6 @@ final class Examples {
     }
 
     private static String text(String name) {
-        try (InputStream file = Examples.class.getResourceAsStream(name)) {
-            return new String(file.readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Uncheck.get(() -> IOUtils.toString(Examples.class.getResource(name), UTF_8));
     }
 }

@@ -19,7 +19,6 @@ import health.countersign.domain.Event.ProposalExpired;
 import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Event.Ticked;
-import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Section;
@@ -66,7 +65,7 @@ class LaneStateMachineTest {
     @Test
     void anOpenChangeThatItsPartiesCannotEndorseIsRejectedWithTheNextAnswer() {
         Proposal opening = lane.members.opening(lane.card, Lane.LATER);
-        Proposal lonely = lane.members.among(Parties.of(List.of(NORTH, INSURER)), opening);
+        Proposal lonely = lane.members.among(List.of(NORTH, INSURER), opening);
         new Changes(lane.table, lane.truth).add(OpenChange.of(lonely));
         lane.reopen();
 

@@ -1,5 +1,7 @@
 package health.countersign.validator.lane;
 
+import static health.countersign.validator.Members.ALL;
+
 import health.countersign.domain.Answer;
 import health.countersign.domain.Batch;
 import health.countersign.domain.BatchCondition;
@@ -35,8 +37,6 @@ import java.util.Random;
 
 /** A random life of a lane: members propose, answer, seal and object, a ledger commits, topics are read in turns. */
 final class Story {
-    private static final List<OrganizationId> ALL =
-            List.of(Members.BILLING, Members.CLINIC, Members.NORTH, Members.SOUTH, Members.INSURER);
 
     /** A record of one topic. */
     record Told(Event event, LogTime moment) {}
@@ -46,7 +46,6 @@ final class Story {
     final List<Told> answers = new ArrayList<>();
     final List<Batch> drafts = new ArrayList<>();
     final List<Batch> committed = new ArrayList<>();
-    final Map<ChangeId, Long> heardAt = new LinkedHashMap<>();
     private final Random random;
     private final List<Deque<Told>> topics = new ArrayList<>();
     private final List<CardId> cards = new ArrayList<>();
@@ -181,9 +180,7 @@ final class Story {
         if (reopening) {
             lane.reopen();
         }
-        if (told.event() instanceof ProposalSubmitted submitted) {
-            heardAt.put(submitted.proposal().id(), lane.book.ledger().seq());
-        }
+
         LaneOutput output = lane.hear(told.event(), told.moment());
         output.said().forEach(this::react);
         draft();
@@ -195,14 +192,10 @@ final class Story {
         }
         lane.maybeDrafted().ifPresent(drafted -> {
             drafts.add(lane.members.batch(drafted));
-            assertSealable(lane.members.batch(drafted));
+            Oracle.assertSealable(lane, committed, lane.members.batch(drafted));
             inFlight = Optional.of(drafted);
             vote(drafted);
         });
-    }
-
-    private void assertSealable(Batch batch) {
-        Oracle.assertSealable(lane, committed, batch);
     }
 
     private void vote(BatchDrafted drafted) {

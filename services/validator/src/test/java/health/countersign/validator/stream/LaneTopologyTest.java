@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.streams.TestOutputTopic;
@@ -110,10 +111,7 @@ class LaneTopologyTest {
                         Bytes.of(new byte[1]),
                         List.of()));
 
-        assertThat(output(Topic.DEAD_LETTERS).readRecordsToList())
-                .extracting(letter ->
-                        new String(letter.headers().lastHeader("reason").value(), UTF_8))
-                .containsExactly("record-malformed", "author-signature");
+        assertThat(deadLetters()).containsExactly("record-malformed", "author-signature");
     }
 
     @Test
@@ -159,10 +157,7 @@ class LaneTopologyTest {
         tell(Topic.ANSWERS, committed(drafted));
         tell(Topic.OUTCOMES, new Ticked(0));
 
-        assertThat(output(Topic.DEAD_LETTERS).readRecordsToList())
-                .extracting(letter ->
-                        new String(letter.headers().lastHeader("reason").value(), UTF_8))
-                .containsExactly("event-misplaced", "event-misplaced");
+        assertThat(deadLetters()).containsExactly("event-misplaced", "event-misplaced");
         assertThat(read(Topic.OUTCOMES)).isEmpty();
     }
 
@@ -175,10 +170,7 @@ class LaneTopologyTest {
         tell(Topic.OUTCOMES, new Event.BatchCommitted(elsewhere, drafted.batch().message(), List.of()));
         seal(drafted);
 
-        assertThat(output(Topic.DEAD_LETTERS).readRecordsToList())
-                .extracting(letter ->
-                        new String(letter.headers().lastHeader("reason").value(), UTF_8))
-                .containsExactly("event-misplaced");
+        assertThat(deadLetters()).containsExactly("event-misplaced");
         assertThat(read(Topic.BATCHES)).singleElement().isInstanceOf(TransactionAssembled.class);
     }
 
@@ -275,5 +267,10 @@ class LaneTopologyTest {
         return output(topic).readValuesToList().stream()
                 .flatMap(value -> EventCodec.decode(value).stream())
                 .toList();
+    }
+
+    private Stream<String> deadLetters() {
+        return output(Topic.DEAD_LETTERS).readRecordsToList().stream()
+                .map(letter -> new String(letter.headers().lastHeader("reason").value(), UTF_8));
     }
 }

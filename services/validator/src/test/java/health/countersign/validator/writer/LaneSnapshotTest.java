@@ -2,11 +2,9 @@ package health.countersign.validator.writer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.domain.Batch;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Digest;
-import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Event.BatchCommitted;
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.Parties;
@@ -38,8 +36,8 @@ class LaneSnapshotTest {
     private final String genesis = members.consortium().lanes().get(0);
     private final Proposal first = members.opening(CARD, Instant.ofEpochSecond(1));
     private final Proposal second = members.opening(ANOTHER, Instant.ofEpochSecond(1));
-    private final Transaction begins = members.sealed(batch(1, genesis, first));
-    private final Transaction follows = members.sealed(batch(2, begins.id(), second));
+    private final Transaction begins = members.sealed(members.batch(1, genesis, first));
+    private final Transaction follows = members.sealed(members.batch(2, begins.id(), second));
 
     @Test
     void whatTheLogHasHeardOfIsKeptAndTheRestIsJudgedAgain() {
@@ -118,13 +116,5 @@ class LaneSnapshotTest {
     private BatchCommitted told(Transaction tx) {
         return new BatchCommitted(
                 new LedgerPosition(0, 1, tx.id(), 2), Digest.ofBytes(tx.message(0)), List.<ChangeId>of(first.id()));
-    }
-
-    private Batch batch(long seq, String parent, Proposal change) {
-        EndorsedChange endorsed = new EndorsedChange(
-                change,
-                List.of(members.approve(Members.SOUTH, change), members.approve(Members.INSURER, change)),
-                List.of());
-        return new Batch(members.document().version(), 0, seq, parent, 1, List.of(endorsed), List.of());
     }
 }

@@ -8,9 +8,7 @@ import static org.awaitility.Awaitility.await;
 import health.countersign.domain.Batch;
 import health.countersign.domain.BatchPosition;
 import health.countersign.domain.CardId;
-import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Event.TransactionAssembled;
-import health.countersign.domain.Proposal;
 import health.countersign.embedded.ledger.EmbeddedLedgerNode;
 import health.countersign.embedded.ledger.LedgerSettings;
 import health.countersign.ledger.BigchainDbLedger;
@@ -44,7 +42,7 @@ class SendingTest {
     private final Vertx vertx = Vertx.vertx();
     private final Members members = new Members(1);
     private final String genesis = members.consortium().lanes().get(0);
-    private final Batch batch = batch();
+    private final Batch batch = members.batch(1, genesis, members.opening(CardId.random(), Instant.ofEpochSecond(1)));
     private final Transaction tx = members.sealed(batch);
     private EmbeddedLedgerNode node;
     private Gate gate;
@@ -121,15 +119,5 @@ class SendingTest {
 
     private BatchPosition position() {
         return members.transactions().draft(genesis, batch).position();
-    }
-
-    private Batch batch() {
-        Proposal opening =
-                members.opening(new CardId("00000000-0000-4000-8000-000000000001"), Instant.ofEpochSecond(1));
-        EndorsedChange change = new EndorsedChange(
-                opening,
-                List.of(members.approve(Members.SOUTH, opening), members.approve(Members.INSURER, opening)),
-                List.of());
-        return new Batch(members.document().version(), 0, 1, genesis, 1, List.of(change), List.of());
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.member.PostgresViews;
-import health.countersign.member.store.CutWire;
 import health.countersign.member.store.Database;
+import health.countersign.processes.CutWire;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;

@@ -1,14 +1,16 @@
-package health.countersign.member.store;
+package health.countersign.processes;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /** A wire to a server that can be cut at the client's end: the server notices nothing and does what it was told. */
 public final class CutWire implements AutoCloseable {
@@ -17,6 +19,7 @@ public final class CutWire implements AutoCloseable {
     private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
     private final Set<Socket> servers = ConcurrentHashMap.newKeySet();
     private volatile boolean refusing;
+    private volatile boolean losingAnswers;
 
     private CutWire(ServerSocket door, int target) {
         this.door = door;
@@ -24,13 +27,19 @@ public final class CutWire implements AutoCloseable {
     }
 
     public static CutWire to(int port) {
-        try {
-            CutWire wire = new CutWire(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), port);
-            thread(wire::accept);
-            return wire;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        CutWire wire = new CutWire(Uncheck.get(() -> new ServerSocket(0, 50, InetAddress.getLoopbackAddress())), port);
+        thread(wire::accept);
+        return wire;
+    }
+
+    /** An address of the server, by way of this wire. */
+    public URI instead(URI address) {
+        return URI.create("%s://127.0.0.1:%d%s".formatted(address.getScheme(), port(), address.getPath()));
+    }
+
+    /** Whether a client's connection ends when the server answers. */
+    public void loseAnswers(boolean lose) {
+        losingAnswers = lose;
     }
 
     public int port() {
@@ -66,18 +75,21 @@ public final class CutWire implements AutoCloseable {
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
                 clients.add(client);
                 servers.add(server);
-                thread(() -> copy(client, server));
-                thread(() -> copy(server, client));
+                thread(() -> copy(client, server, () -> true));
+                thread(() -> {
+                    copy(server, client, () -> !losingAnswers);
+                    IOUtils.closeQuietly(client);
+                });
             }
         } catch (IOException closed) {
             return;
         }
     }
 
-    private static void copy(Socket from, Socket to) {
+    private static void copy(Socket from, Socket to, BooleanSupplier goesOn) {
         byte[] buffer = new byte[8192];
         try (InputStream in = from.getInputStream()) {
-            for (int read = in.read(buffer); read > 0; read = in.read(buffer)) {
+            for (int read = in.read(buffer); read > 0 && goesOn.getAsBoolean(); read = in.read(buffer)) {
                 to.getOutputStream().write(buffer, 0, read);
             }
         } catch (IOException cut) {
