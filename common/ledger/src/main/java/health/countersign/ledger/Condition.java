@@ -21,11 +21,6 @@ public sealed interface Condition {
             Base58.decodeKey(publicKey);
         }
 
-        /** The key's 32 bytes. */
-        public byte[] bytes() {
-            return Base58.decodeKey(publicKey);
-        }
-
         @Override
         public Map<String, Object> details() {
             return Map.of("public_key", publicKey, "type", ED25519);

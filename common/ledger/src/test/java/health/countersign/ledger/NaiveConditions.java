@@ -42,7 +42,8 @@ final class NaiveConditions {
 
     static byte[] fingerprint(Condition condition) {
         if (condition instanceof Condition.Key key) {
-            return Digest.of(tlv(0x30, tlv(0x80, key.bytes()))).bytes();
+            return Digest.of(tlv(0x30, tlv(0x80, Base58.decodeKey(key.publicKey()))))
+                    .bytes();
         }
         Condition.Threshold threshold = (Condition.Threshold) condition;
         byte[] number = BigInteger.valueOf(threshold.threshold()).toByteArray();
@@ -78,7 +79,7 @@ final class NaiveConditions {
             byte[] signature = new byte[64];
             random.nextBytes(signature);
             return new Fulfilled(
-                    Bytes.of(tlv(0xA4, tlv(0x80, key.bytes()), tlv(0x81, signature))),
+                    Bytes.of(tlv(0xA4, tlv(0x80, Base58.decodeKey(key.publicKey())), tlv(0x81, signature))),
                     new Fulfillment.Signed(key.publicKey(), Signature.of(signature)));
         }
         Condition.Threshold threshold = (Condition.Threshold) condition;

@@ -227,7 +227,9 @@ public final class HttpApi {
                     .log("a request failed with an internal error");
         }
         Supplier<Future<List<String>>> away = context.get(AWAY);
-        if (away != null && (problem.status() == 503 || problem.status() == 504)) {
+        // Under too much load, asking every part for each refusal would add to it.
+        boolean overloaded = problem.code().equals("too-many-changes");
+        if (away != null && !overloaded && (problem.status() == 503 || problem.status() == 504)) {
             away.get().onSuccess(parts -> answer(context, problem.because(parts)));
         } else {
             answer(context, problem);

@@ -195,9 +195,8 @@ class EventReaderIT {
         Throwable lost = failure(fixture.log.read("reader", Map.of(lane, 3L), this::keep));
 
         assertThat(lost)
-                .isInstanceOfSatisfying(
-                        PositionsLostException.class,
-                        exception -> assertThat(exception.oldest()).isEqualTo(Map.of(lane, 5L)));
+                .isInstanceOf(PositionsLostException.class)
+                .hasMessageEndingWith(Map.of(lane, 5L).toString());
         assertThat(await(fixture.log.bounds(Set.of(lane)))).isEqualTo(Map.of(lane, new Bounds(5, 10)));
     }
 

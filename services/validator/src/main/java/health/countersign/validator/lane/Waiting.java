@@ -7,6 +7,7 @@ import health.countersign.domain.Touch;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -171,7 +172,7 @@ final class Waiting {
     }
 
     private static String padded(long number) {
-        return "%016x".formatted(number);
+        return HexFormat.of().toHexDigits(number);
     }
 
     private static long number(String key, String prefix) {

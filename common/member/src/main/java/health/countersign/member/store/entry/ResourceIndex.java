@@ -138,7 +138,7 @@ public record ResourceIndex(Session session, OrganizationId self) {
     }
 
     private static String derived(CardId card, String type, String id, int attempt) {
-        String text = "%s %s/%s %d".formatted(card, type, id, attempt);
+        String text = card + " " + type + "/" + id + " " + attempt;
         return Digest.of(text.getBytes(StandardCharsets.UTF_8)).hex().substring(0, ID_LENGTH);
     }
 
