@@ -19,6 +19,7 @@ import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.tendermint.TendermintNode;
+import health.countersign.processes.LongCampaign;
 import health.countersign.processes.RealPart;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A pack of four real validators' chain, judged when they and all that they kept are gone. */
+@LongCampaign
 class ProvenPackIT {
     /** Where the pack is copied to, for tests that need no validators. */
     private static final String RECORD = "countersign.record";

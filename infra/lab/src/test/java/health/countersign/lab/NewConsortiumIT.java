@@ -1,0 +1,118 @@
+package health.countersign.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.app.attack.ConsortiumClients;
+import health.countersign.app.attack.FhirSamples;
+import health.countersign.app.command.Said;
+import health.countersign.app.console.Exit;
+import health.countersign.app.consortium.Addresses;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.Scopes;
+import health.countersign.app.proof.IndependentVerifier;
+import health.countersign.app.proof.IndependentVerifier.Answer;
+import health.countersign.app.proof.OurVerifier;
+import health.countersign.domain.OrganizationId;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A consortium that was just started: what its tokens are worth, and the pack of a real card. */
+class NewConsortiumIT {
+    private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
+    private static final OrganizationId INSURER = new OrganizationId("insurer");
+
+    @AutoClose
+    private static Shell shell;
+
+    @TempDir
+    private Path directory;
+
+    @BeforeAll
+    static void start(@TempDir Path data) throws IOException {
+        shell = Shell.start(data);
+    }
+
+    @Test
+    void aTokenThatWasShownToOneOrganizationIsWorthNothingAtAnother() throws Exception {
+        Addresses addresses = shell.clients().addresses();
+        URI hospital = addresses.services().get(HOSPITAL);
+        URI insurer = addresses.services().get(INSURER);
+        LocalTokens issuer = LocalTokens.of(shell.clients().files());
+        String own = issuer.token(HOSPITAL, "somebody", Scopes.ALL);
+        String shown = issuer.tokenAt(INSURER, HOSPITAL, "somebody", Scopes.ALL);
+
+        assertThat(status(hospital, "/fhir/.well-known/smart-configuration", "none"))
+                .as("where tokens are is told to anybody")
+                .isEqualTo(200);
+        assertThat(status(hospital, "/v1/cards", own)).isEqualTo(200);
+        assertThat(status(addresses.notification(), "/v1/consortium", own)).isEqualTo(200);
+        assertThat(status(insurer, "/v1/cards", own)).isEqualTo(401);
+        assertThat(status(insurer, "/v1/cards", shown))
+                .as("known, and not its own")
+                .isEqualTo(403);
+        assertThat(status(hospital, "/v1/cards", shown)).isEqualTo(401);
+        assertThat(status(addresses.notification(), "/v1/consortium", shown)).isEqualTo(401);
+    }
+
+    @Test
+    void whatWasAgreedIsVerifiedByItsPackAlone() throws Exception {
+        ConsortiumFiles files = shell.clients().files();
+        Path pack = directory.resolve("own.zip");
+        Path ofInsurer = directory.resolve("insurer.zip");
+        String card = card(shell.clients());
+        Said.in(files, "export", "--card", card, "--out", pack.toString()).ok();
+        Said.in(files, "export", "--as", "insurer", "--card", card, "--out", ofInsurer.toString())
+                .ok();
+        String unknown = UUID.randomUUID().toString();
+        assertThat(Said.in(files, "export", "--card", unknown, "--out", pack.toString())
+                        .exit())
+                .isEqualTo(Exit.NO);
+
+        Answer own = OurVerifier.judge(pack, files.consortium());
+
+        assertThat(own.exit()).as(String.join("\n", own.lines())).isEqualTo(Exit.OK);
+        assertThat(own.lines()).contains("card %s: valid, 2 contents".formatted(card), "verified");
+        assertThat(IndependentVerifier.launch(pack, files.consortium())).isEqualTo(own);
+        assertThat(OurVerifier.judge(ofInsurer, files.consortium()).lines())
+                .contains("card %s: valid, 1 contents".formatted(card), "verified");
+        assertThat(directory.toFile().list()).containsExactlyInAnyOrder("own.zip", "insurer.zip");
+    }
+
+    @Test
+    void whatCannotBeReadOrWrittenIsTold() throws Exception {
+        ConsortiumFiles files = new ConsortiumFiles(directory.resolve("none"));
+
+        Said unread = Said.in(files, "export");
+        Said malformed = Said.in(files, "export", "--card", "x");
+
+        assertThat(List.of(unread.exit(), malformed.exit())).containsOnly(Exit.USAGE);
+        assertThat(unread.text()).contains("cannot read the consortium file").doesNotContain("\tat ");
+        assertThat(malformed.text()).contains("x is not the id of a card");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    /** A card with an opening, which all read, and an observation, which only medical organizations read. */
+    private static String card(ConsortiumClients clients) {
+        String patient = UUID.randomUUID().toString();
+        String card = Usual.open(clients, HOSPITAL, patient).await().card();
+        Usual.add(
+                        clients,
+                        HOSPITAL,
+                        card,
+                        FhirSamples.observation(UUID.randomUUID().toString(), patient, 37.5))
+                .await();
+        return card;
+    }
+
+    private static int status(URI service, String path, String token) throws IOException, InterruptedException {
+        return Usual.send(Usual.request(service.resolve(path), token)).statusCode();
+    }
+}
