@@ -49,7 +49,7 @@ class StopTest {
         eventually(() -> assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
                 .isInstanceOf(IOException.class));
         until(() -> Connections.isLast(underWay.get())); // it hears so after the port has closed
- assertThat(stopped.isComplete()).isFalse();
+        assertThat(stopped.isComplete()).isFalse();
         underWay.get().response().end("done");
 
         assertThat(answer.get(60, TimeUnit.SECONDS).body()).isEqualTo("done");
