@@ -103,7 +103,7 @@ final class SubmissionLimit {
     }
 
     /** The same for somebody who can ask again soon. */
-    boolean admitPatient(Section section) {
+    boolean admitWaiting(Section section) {
         return admit(section, PATIENT);
     }
 

@@ -87,7 +87,7 @@ public final class Submitter {
      */
     public Future<OutboxRecord> post(
             List<Submission> together, BiConsumer<Session, OutboxRecord> also, long patience, long lookout) {
-        if (limit.admitPatient(last(together).section())) {
+        if (limit.admitWaiting(last(together).section())) {
             return signAdmitted(together, also, lookout)
                     .onSuccess(parcels -> parcels.forEach(this::send))
                     .map(Submitter::last);

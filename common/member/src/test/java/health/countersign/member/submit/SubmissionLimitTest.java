@@ -117,7 +117,7 @@ class SubmissionLimitTest {
     void whoeverCanWaitLeavesRoomForOthers() {
         for (int millisecond = 0; millisecond < 60_000; millisecond++) {
             now += MILLISECOND;
-            if (limit.admitPatient(Section.MEDICAL)) { // 1,000 in a second
+            if (limit.admitWaiting(Section.MEDICAL)) { // 1,000 in a second
                 signed(Section.MEDICAL);
             }
             if (millisecond % 20 == 0) { // 50 in a second
