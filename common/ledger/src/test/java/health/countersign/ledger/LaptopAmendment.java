@@ -48,7 +48,11 @@ public final class LaptopAmendment {
     }
 
     public LaptopAmendment joining(OrganizationId id, String role) {
-        return with(new Organization(id, id.value(), Set.of(new Role(role)), keys(id, USES)))
+        return joining(id, id.value(), role);
+    }
+
+    public LaptopAmendment joining(OrganizationId id, String name, String role) {
+        return with(new Organization(id, name, Set.of(new Role(role)), keys(id, USES)))
                 .majority();
     }
 

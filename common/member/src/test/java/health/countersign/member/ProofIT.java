@@ -84,8 +84,9 @@ class ProofIT extends Ward {
         assertThat(objects(report, "/entries"))
                 .extracting(each -> each.getJsonObject("resource"))
                 .containsExactly(stray);
-        assertThat(objects(read("hospital-a", "/v1/cards/" + card + "/proposals"), "/proposals"))
-                .containsExactly(report);
+        // Answers that come after the rejection still go into both.
+        eventually(() -> assertThat(objects(read("hospital-a", "/v1/cards/" + card + "/proposals"), "/proposals"))
+                .containsExactly(proposal("hospital-a", change)));
         eventually(() -> {
             JsonObject elsewhere = read("hospital-b", "/v1/cards/" + card + "/proposals");
             assertThat(objects(elsewhere, "/proposals")).hasSize(1).allSatisfy(each -> {

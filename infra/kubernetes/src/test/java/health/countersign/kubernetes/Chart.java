@@ -100,8 +100,10 @@ final class Chart {
     }
 
     private static List<Path> files(Path directory) {
-        try (Stream<Path> all = Uncheck.get(() -> Files.walk(directory))) {
+        try (Stream<Path> all = Files.walk(directory)) {
             return all.filter(Files::isRegularFile).sorted().toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -56,7 +56,7 @@ public record Cast(LaptopEpoch members) {
         LaptopAmendment next = members.amend();
         leaving.forEach(next::without);
         for (OrganizationId id : renewed) {
-            next = epoch().members().contains(id) ? next.renewing(id) : next.joining(id, "medical");
+            next = epoch().members().contains(id) ? next.renewing(id) : next.joining(id, "Hospital " + id, "medical");
         }
         return new Cast(members.next(next.sealing(sealPolicy).agreed()));
     }

@@ -79,6 +79,7 @@ class EventStreamTest {
         WebSocketClient client = running.vertx().createWebSocketClient();
 
         assertThatThrownBy(() -> await(client.connect(new WebSocketConnectOptions().setAbsoluteURI(other))))
+                .rootCause()
                 .isInstanceOfSatisfying(
                         UpgradeRejectedException.class,
                         rejected -> assertThat(rejected.getStatus()).isEqualTo(404));

@@ -54,7 +54,7 @@ class ReplayTest {
     private final List<String> refusals = new ArrayList<>();
 
     @Test
-    void noBundledEntryIsRefusedByAnyOrganization() {
+    void noBundledEntryIsRefusedByAnyOrganization() throws IOException {
         for (List<SourceEntry> bundle : TestRecords.bundled()) {
             replay(bundle);
         }

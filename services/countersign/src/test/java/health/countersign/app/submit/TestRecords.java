@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.app.records.FhirFileReader;
 import health.countersign.app.records.FhirRecords;
 import health.countersign.app.records.SourceEntry;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.commons.io.function.Uncheck;
 
 /** FHIR records for tests. */
 final class TestRecords {
@@ -19,8 +19,8 @@ final class TestRecords {
     private TestRecords() {}
 
     /** The patients of the demo, one list of entries for each. */
-    static List<List<SourceEntry>> bundled() {
-        try (Stream<Path> files = Uncheck.get(() -> Files.list(PATIENTS))) {
+    static List<List<SourceEntry>> bundled() throws IOException {
+        try (Stream<Path> files = Files.list(PATIENTS)) {
             return files.sorted().map(TestRecords::folder).toList();
         }
     }
