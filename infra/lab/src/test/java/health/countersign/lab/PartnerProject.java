@@ -3,7 +3,6 @@ package health.countersign.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.client.CountersignClient;
-import health.countersign.processes.Command;
 import health.countersign.processes.Programs;
 import health.countersign.processes.RealPart;
 import java.io.File;
@@ -13,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +23,7 @@ import java.util.regex.Pattern;
 record PartnerProject(Path directory) {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
     private static final String VERSION = "0.1.0-SNAPSHOT";
+    private static final long MINUTES = 5;
 
     private static final String POM = """
             <project>
@@ -133,6 +133,20 @@ record PartnerProject(Path directory) {
     }
 
     private String run(List<String> command) throws IOException, InterruptedException {
-        return Command.run(directory, Map.of(), command, "");
+        Path output = directory.resolve("output");
+        Process process = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            boolean ended = process.waitFor(MINUTES, TimeUnit.MINUTES);
+            String said = Files.readString(output);
+            assertThat(ended).as(said).isTrue();
+            assertThat(process.exitValue()).as(said).isZero();
+            return said;
+        } finally {
+            process.destroyForcibly();
+        }
     }
 }
