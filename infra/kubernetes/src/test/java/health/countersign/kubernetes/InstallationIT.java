@@ -200,10 +200,10 @@ class InstallationIT {
                         "--selector=app.kubernetes.io/instance=" + RELEASE,
                         "--field-selector=status.phase=Running",
                         "-o",
-                        "jsonpath={range .items[*]}{.metadata.deletionTimestamp}"
+                        "jsonpath={range .items[*]}ends:{.metadata.deletionTimestamp}"
                                 + " {.status.containerStatuses[*].containerID}{\"\\n\"}{end}")
                 .lines()
-                .filter(line -> line.startsWith(" "))
+                .filter(line -> line.startsWith("ends: "))
                 .collect(Collectors.joining());
     }
 
