@@ -23,7 +23,7 @@ public record ChildProgram(Process process, Path log) implements AutoCloseable {
                 Uncheck.get(program.redirectErrorStream(true).redirectOutput(log.toFile())::start), log);
     }
 
-    /** Waits until it has printed this; if it never does, it is killed. */
+    /** Waits until it has printed this; if it never does, it is killed with all that it has started. */
     public MatchResult said(String regex) {
         Matcher said = Pattern.compile(regex).matcher("");
         try {
@@ -31,8 +31,9 @@ public record ChildProgram(Process process, Path log) implements AutoCloseable {
             assertThat(process.isAlive()).as(output()).isTrue();
             return said;
         } catch (RuntimeException never) {
-            close();
-            throw never;
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            kill();
+            throw new AssertionError("it never said '%s', only:%n%s".formatted(regex, output()), never);
         }
     }
 
