@@ -1,5 +1,5 @@
 # Alert rules for Prometheus: name this file under 'rule_files', or set 'monitoring.enabled' in the chart. What to do is
-# in docs/operations.md, by the name of each alert.
+# in docs/how-to/operations.md, by the name of each alert.
 groups:
   - name: countersign
     rules:

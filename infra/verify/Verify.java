@@ -44,9 +44,9 @@ import java.util.zip.ZipFile;
 
 /**
  * Verifies a Countersign pack: {@code java Verify.java PACK [CONSORTIUM]}. It needs only JDK 17 or newer, and was
- * written from docs/pack-format.md, docs/protocol.md and docs/ledger.md without using any Countersign code. The file
- * reads from top to bottom: the verdict, the pack, the consortium, its amendments, a lane, a change, and then
- * conditions, signatures and JSON.
+ * written from docs/reference/pack-format.md, docs/reference/protocol.md and docs/reference/ledger.md without using any
+ * Countersign code. The file reads from top to bottom: the verdict, the pack, the consortium, its amendments, a lane, a
+ * change, and then conditions, signatures and JSON.
  *
  * <p>The exit code is 0 if everything is valid, 1 if the output names a flaw, and 2 if the file is not a pack.
  */

@@ -111,7 +111,7 @@ class Page {
     const parts = record.isErased ? onScreen(readsPart(view), historyPart(view)) : this.role.parts(view);
     main.replaceChildren(personPart(view), ...parts.flat(Infinity).filter(Boolean), paperPart(view));
     main.querySelector('h1').focus();
-    requestAnimationFrame(() => setTimeout(() => performance.mark('record'))); // when it is painted: docs/performance.md
+    requestAnimationFrame(() => setTimeout(() => performance.mark('record'))); // when it is painted: docs/reference/performance.md
   }
 
   /** A patient has one, or several that are joined. */

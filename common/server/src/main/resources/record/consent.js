@@ -1,4 +1,4 @@
-// Who else may read the record, and who opened it in an emergency; people give and end that here: docs/consent.md.
+// Who else may read the record, and who opened it in an emergency; people give and end that here: docs/how-to/consent.md.
 
 import { el } from './element.js';
 import { CODE } from './emergency.js';

@@ -1,4 +1,4 @@
-// The bytes that are hashed and signed, as docs/protocol.md has them.
+// The bytes that are hashed and signed, as docs/reference/protocol.md has them.
 import { sha256, sha3_256 } from './noble-hashes.js';
 
 const utf8 = (text) => new TextEncoder().encode(text);

@@ -72,7 +72,7 @@ async function proven(card, proof, latest) {
 }
 
 /**
- * Whether base64 `data` has the digest in a signed file reference (docs/protocol.md, "Attachments").
+ * Whether base64 `data` has the digest in a signed file reference (docs/reference/protocol.md, "Attachments").
  *
  * @type {(data: string, reference: any) => boolean}
  */
@@ -146,7 +146,7 @@ function isOwed(organization, { header, agreement }, since) {
       || (handover?.parties.includes(organization) && (handover.history || ['identity', 'consent'].includes(header.section))));
 }
 
-/** Tells by its header whether a change of a card is erased by one of these, in their order: docs/protocol.md, "Erasures". */
+/** Tells by its header whether a change of a card is erased by one of these, in their order: docs/reference/protocol.md, "Erasures". */
 function erasedBy(changes) {
   const erasures = changes.filter(([, { header }]) => header.erasure);
   const isWhole = erasures.some(([, { header }]) => header.erasure.card);

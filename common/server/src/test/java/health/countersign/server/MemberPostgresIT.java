@@ -83,7 +83,7 @@ class MemberPostgresIT extends MemberIT {
         eventually(() -> assertThat(section("clinic", card, "medical")).hasSize(2));
     }
 
-    /** Uses the SQL from docs/postgres.md. */
+    /** Uses the SQL from docs/how-to/postgres.md. */
     @Test
     void readModelRestoredFromBackupCatchesUp() throws Exception {
         String card = open(patient);

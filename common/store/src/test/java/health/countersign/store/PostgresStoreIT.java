@@ -114,7 +114,7 @@ class PostgresStoreIT extends StoreContract {
 
     @Test
     void documentedRolesAreSufficient() throws Exception {
-        String document = Files.readString(Path.of("../../docs/postgres.md"));
+        String document = Files.readString(Path.of("../../docs/how-to/postgres.md"));
         Matcher sql =
                 Pattern.compile("```sql\n(CREATE ROLE .*?)```", Pattern.DOTALL).matcher(document);
         assertThat(sql.find()).isTrue();

@@ -28,7 +28,7 @@ class DocumentsTest {
 
     @Test
     void architectureTableListsEachEventUnderItsTopic() throws IOException {
-        List<String> lines = Files.readAllLines(Path.of("../../docs/architecture.md"));
+        List<String> lines = Files.readAllLines(Path.of("../../docs/concepts/architecture.md"));
 
         for (Topic topic : Topic.values()) {
             for (Class<? extends Event> event : topic.events()) {

@@ -37,7 +37,7 @@ class AlertRulesTest {
 
     @Test
     void everyAlertIsDocumented() throws Exception {
-        String page = Files.readString(Chart.DIRECTORY.resolve("../../docs/operations.md"));
+        String page = Files.readString(Chart.DIRECTORY.resolve("../../docs/how-to/operations.md"));
         List<String> documented = ROW.matcher(page)
                 .results()
                 .map(MatchResult::group)

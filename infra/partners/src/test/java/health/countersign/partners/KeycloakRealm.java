@@ -7,7 +7,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A realm that is set up by the Keycloak steps of docs/authentication.md. Change both together. */
+/** A realm that is set up by the Keycloak steps of docs/how-to/authentication.md. Change both together. */
 final class KeycloakRealm {
     static final String NAME = "care";
     /** The password of every user, and the secret of every confidential client. */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that the commitment of content format version 1 never changes. If a test fails, fix the product and leave the
- * vectors, which an independent program generated. docs/protocol.md describes how to introduce a version 2.
+ * vectors, which an independent program generated. docs/reference/protocol.md describes how to introduce a version 2.
  */
 class ContentVersionTest {
     private static final JsonMapper JSON = new JsonMapper();

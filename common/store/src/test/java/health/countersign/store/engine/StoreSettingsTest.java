@@ -68,7 +68,7 @@ class StoreSettingsTest {
 
     @Test
     void parsesDocumentedSettings() throws Exception {
-        String document = Files.readString(Path.of("../../docs/postgres.md"));
+        String document = Files.readString(Path.of("../../docs/how-to/postgres.md"));
         Matcher yaml = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL).matcher(document);
         assertThat(yaml.find()).isTrue();
         Path secret = Files.writeString(directory.resolve("secret"), "a secret");

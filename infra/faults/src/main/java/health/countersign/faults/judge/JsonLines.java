@@ -47,8 +47,8 @@ final class JsonLines {
     }
 
     /**
-     * Returns canonical JSON as specified in docs/protocol.md. It is correct only for property names without characters
-     * above U+FFFF, as in headers.
+     * Returns canonical JSON as specified in docs/reference/protocol.md. It is correct only for property names without
+     * characters above U+FFFF, as in headers.
      */
     static byte[] canonical(JsonNode value) {
         return Uncheck.get(() -> JSON.writer()

@@ -100,8 +100,8 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
     }
 
     /**
-     * Computes the change id as specified in docs/protocol.md, Statements: the SHA-256 of the {@code change} statement
-     * over the header.
+     * Computes the change id as specified in docs/reference/protocol.md, Statements: the SHA-256 of the {@code change}
+     * statement over the header.
      */
     private static String changeId(JsonNode header) {
         return Hashing.sha256()

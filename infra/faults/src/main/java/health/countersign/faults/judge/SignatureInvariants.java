@@ -16,7 +16,7 @@ import org.apache.commons.io.IOUtils;
 
 /**
  * Checks I1 by running {@code infra/verify/Verify.java} on the run's pack in a separate process. If there is no pack,
- * it builds one from the lanes, without contents, as specified in docs/pack-format.md.
+ * it builds one from the lanes, without contents, as specified in docs/reference/pack-format.md.
  */
 public final class SignatureInvariants {
     /** The verifier uses the JVM's Ed25519 provider, and a native one is about twelve times as fast as the JDK's. */

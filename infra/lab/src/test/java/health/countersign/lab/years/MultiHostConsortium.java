@@ -62,7 +62,7 @@ final class MultiHostConsortium implements AutoCloseable {
         Uncheck.get(() -> Files.writeString(path(name), text));
     }
 
-    /** Founds the consortium of clinic, lab and ward by following docs/founding.md. */
+    /** Founds the consortium of clinic, lab and ward by following docs/how-to/founding.md. */
     void found() throws IOException {
         List<String> founders = List.of("clinic", "lab", "ward");
         founders.forEach(this::prepare);

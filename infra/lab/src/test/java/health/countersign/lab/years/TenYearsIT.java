@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Simulates a consortium's first ten years with the commands of docs/amendments.md and docs/erasure.md. Each program is
- * a separate process, and two organizations submit changes throughout.
+ * Simulates a consortium's first ten years with the commands of docs/how-to/amendments.md and docs/how-to/erasure.md.
+ * Each program is a separate process, and two organizations submit changes throughout.
  */
 @LongRunning
 class TenYearsIT {
