@@ -94,6 +94,7 @@
     <byte-buddy.version>1.18.3</byte-buddy.version>
     <caffeine.version>3.2.0</caffeine.version>
     <checkstyle.version>12.3.1</checkstyle.version>
+    <commonmark.version>0.21.0</commonmark.version>
     <commons-codec.version>1.18.0</commons-codec.version>
     <commons-io.version>2.17.0</commons-io.version>
     <commons-lang3.version>3.18.0</commons-lang3.version>
@@ -111,6 +112,8 @@
     <helm-java.version>0.0.21</helm-java.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <jackson.version>2.22.4</jackson.version>
+    <js-sha256.version>0.11.1</js-sha256.version>
+    <js-sha3.version>0.3.1</js-sha3.version>
     <junit.version>5.14.4</junit.version>
     <awssdk.version>2.59.7</awssdk.version>
     <kafka.version>4.3.1</kafka.version>
@@ -127,6 +130,7 @@
     <playwright.version>1.62.0</playwright.version>
     <postgresql.version>42.7.14</postgresql.version>
     <progressbar.version>0.10.2</progressbar.version>
+    <qr-creator.version>1.0.0</qr-creator.version>
     <rocksdb.version>10.1.3</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
@@ -137,6 +141,7 @@
     <vertx.version>5.0.12</vertx.version>
     <vertx-edges.version>5.0.10</vertx-edges.version>
     <vertx-kafka-client.version>5.0.8</vertx-kafka-client.version>
+    <zxing.version>3.5.3</zxing.version>
   </properties>
 
   <dependencyManagement>
@@ -534,6 +539,21 @@
           <version>${swagger-ui.version}</version>
         </dependency>
         <dependency>
+          <groupId>org.webjars.npm</groupId>
+          <artifactId>js-sha256</artifactId>
+          <version>${js-sha256.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.webjars.npm</groupId>
+          <artifactId>js-sha3</artifactId>
+          <version>${js-sha3.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.webjars.npm</groupId>
+          <artifactId>qr-creator</artifactId>
+          <version>${qr-creator.version}</version>
+        </dependency>
+        <dependency>
           <groupId>com.nimbusds</groupId>
           <artifactId>nimbus-jose-jwt</artifactId>
           <version>${nimbus-jose-jwt.version}</version>
@@ -795,6 +815,21 @@
           <groupId>com.tngtech.archunit</groupId>
           <artifactId>archunit-junit5</artifactId>
           <version>${archunit.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.commonmark</groupId>
+          <artifactId>commonmark-ext-gfm-tables</artifactId>
+          <version>${commonmark.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.commonmark</groupId>
+          <artifactId>commonmark-ext-heading-anchor</artifactId>
+          <version>${commonmark.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.google.zxing</groupId>
+          <artifactId>core</artifactId>
+          <version>${zxing.version}</version>
         </dependency>
         <dependency>
           <groupId>com.marcnuri.helm-java</groupId>

@@ -23,6 +23,19 @@
       <groupId>health.countersign</groupId>
       <artifactId>countersign-fhir-api</artifactId>
     </dependency>
+    <!-- JavaScript libraries of the record page -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>js-sha256</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>js-sha3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>qr-creator</artifactId>
+    </dependency>
     <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-member</artifactId>
@@ -101,6 +114,11 @@
     <dependency>
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>playwright</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.google.zxing</groupId>
+      <artifactId>core</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

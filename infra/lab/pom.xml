@@ -61,6 +61,12 @@
     </dependency>
     <dependency>
       <groupId>health.countersign</groupId>
+      <artifactId>countersign-server</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
       <artifactId>countersign-platform</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

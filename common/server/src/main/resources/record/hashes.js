@@ -1,6 +1,8 @@
 // The bytes that are hashed and signed, as docs/reference/protocol.md has them.
-import { sha256, sha3_256 } from './noble-hashes.js';
+import jsSha256 from './js-sha256.js';
+import jsSha3 from './js-sha3.js';
 
+const sha256 = (message) => jsSha256.array(message);
 const utf8 = (text) => new TextEncoder().encode(text);
 const hex = (bytes) => [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 
@@ -43,8 +45,8 @@ export const digest = (kind, tree) => hex(sha256(statement(kind, tree)));
 export const sha256Hex = (text) => hex(sha256(utf8(text)));
 /** @type {(base64: string) => string} */
 export const sha256OfBase64 = (base64) => hex(sha256(bytes(base64)));
-export const sha3 = (text) => sha3_256(utf8(text));
-export const sha3Hex = (text) => hex(sha3(text));
+export const sha3Hex = (text) => jsSha3.sha3_256(utf8(text));
+export const sha3 = (text) => Uint8Array.from(sha3Hex(text).match(/../g), (pair) => parseInt(pair, 16));
 
 /** The lane of a card. */
 export const laneOf = (card, lanes) => Number(BigInt(`0x${hex(sha256(utf8(card)).slice(0, 8))}`) % BigInt(lanes));

@@ -1,18 +1,15 @@
 // The copy on paper: whose and when, and a code that leads back to the record, where the reader's own browser checks it.
 
 import { el } from './element.js';
-import { shape } from './parts.js';
 import { words } from './words.js';
 
 /** The address of a record's page, without anything that signs in. */
 const address = (record) => new URL(`./?card=${record.cards[0].card}`, import.meta.url).href;
 
 async function code(text) {
-  const { encodeQR } = await import('./qr.js');
-  const rows = encodeQR(text, 'raw');
-  const dots = rows.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : ''))).join('');
-  const picture = shape('svg', { viewBox: `0 0 ${rows.length} ${rows.length}`, role: 'img', 'aria-label': words.scan });
-  picture.append(shape('path', { d: dots }));
+  const { default: QrCreator } = await import('./qr-creator.js');
+  const picture = el('canvas', { role: 'img', 'aria-label': words.scan });
+  QrCreator.render({ text, size: 600, radius: 0, quiet: 2, ecLevel: 'M', background: '#fff' }, picture);
   return picture;
 }
 

@@ -17,7 +17,7 @@ import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.MerkleTree;
 import health.countersign.ledger.Transaction;
 import health.countersign.platform.operations.WallClock;
-import health.countersign.processes.BrowserModules;
+import health.countersign.server.page.BrowserModules;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;

@@ -374,13 +374,14 @@ class RecordPageIT extends MemberApiTestBase {
         String card = register();
         openPage("hospital-a", Chromium.WIDE);
         find(family);
-        assertThat(page.locator(".code svg")).isHidden();
+        assertThat(page.locator(".code canvas")).isHidden();
 
         page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
 
-        assertThat(page.locator(".code svg")).isVisible();
-        assertThat(page.locator(".code"))
-                .containsText("http://127.0.0.1:%d/record/?card=%s".formatted(consortium.port("hospital-a"), card));
+        assertThat(page.locator(".code canvas")).isVisible();
+        String address = "http://127.0.0.1:%d/record/?card=%s".formatted(consortium.port("hospital-a"), card);
+        assertThat(page.locator(".code")).containsText(address);
+        assertThat(QrCodes.decode(page.locator(".code canvas"))).isEqualTo(address);
         assertThat(page.locator(".allergies")).isVisible();
         assertThat(page.getByText("Emergency")).isHidden();
     }

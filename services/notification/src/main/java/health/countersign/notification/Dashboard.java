@@ -53,7 +53,7 @@ final class Dashboard {
         services.forEach(
                 (organization, address) -> settings.getJsonObject("services").put(organization, address.toString()));
         router.get("/settings.json").handler(ApiResponse.json(200, settings.toBuffer())::send);
-        Stream.concat(Stream.of(""), shown.names().stream())
+        Stream.concat(Stream.of(""), shown.files().keySet().stream())
                 .forEach(name -> router.get("/" + name).handler(context -> shown.send(context, name)));
     }
 }

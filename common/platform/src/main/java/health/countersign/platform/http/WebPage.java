@@ -1,10 +1,10 @@
 package health.countersign.platform.http;
 
 import io.vertx.ext.web.RoutingContext;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,6 +33,13 @@ public final class WebPage {
                 .collect(Collectors.toMap(path -> path.substring(path.lastIndexOf('/') + 1), WebFile::read)));
     }
 
+    /** Returns a copy of the page that also serves this file, such as one from a {@link WebJar}. */
+    public WebPage with(String name, WebFile file) {
+        Map<String, WebFile> all = new HashMap<>(files);
+        all.put(name, file);
+        return new WebPage(all);
+    }
+
     /**
      * Returns a copy of the page whose scripts may also connect to another server.
      *
@@ -44,9 +51,9 @@ public final class WebPage {
                         Map.Entry::getKey, file -> file.getValue().allowOrigin(origin))));
     }
 
-    /** Returns the names of all files. */
-    public Set<String> names() {
-        return files.keySet();
+    /** Returns all files by name. */
+    public Map<String, WebFile> files() {
+        return files;
     }
 
     /** Sends the named file, or {@code index.html} if the name is empty. Fails with 404 if there is no such file. */

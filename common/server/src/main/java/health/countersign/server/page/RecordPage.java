@@ -4,6 +4,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.PageSignIn;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.ApiResponse;
+import health.countersign.platform.http.WebJar;
 import health.countersign.platform.http.WebPage;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -16,8 +17,10 @@ import java.util.Optional;
  * token.
  */
 public final class RecordPage {
+    private static final String NPM = "org.webjars.npm";
+
     /** The static files, shared by all services in one JVM. */
-    private static final WebPage FILES = WebPage.read(
+    static final WebPage FILES = WebPage.read(
             "/record/",
             List.of(
                     "style.css",
@@ -40,14 +43,12 @@ public final class RecordPage {
                     "join.js",
                     "lane.js",
                     "medical.js",
-                    "noble-hashes.js",
                     "numbers.js",
                     "paper.js",
                     "parts.js",
                     "person.js",
                     "proof.js",
                     "proposals.js",
-                    "qr.js",
                     "reads.js",
                     "record.js",
                     "resource.js",
@@ -57,7 +58,10 @@ public final class RecordPage {
                     "transaction.js",
                     "verify.js",
                     "warnings.js",
-                    "words.js"));
+                    "words.js"))
+            .with("js-sha256.js", WebJar.of(NPM, "js-sha256").readAsModule("src/sha256.js"))
+            .with("js-sha3.js", WebJar.of(NPM, "js-sha3").readAsModule("src/sha3.js"))
+            .with("qr-creator.js", WebJar.of(NPM, "qr-creator").read("dist/qr-creator.es6.min.js"));
 
     private final WebPage files;
     private final JsonObject settings;

@@ -29,7 +29,6 @@ import health.countersign.ledger.LedgerVerifier;
 import health.countersign.ledger.TestEpoch;
 import health.countersign.ledger.TestLane;
 import health.countersign.ledger.TransactionVerdict;
-import health.countersign.processes.BrowserModules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

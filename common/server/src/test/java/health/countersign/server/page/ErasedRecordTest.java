@@ -23,7 +23,6 @@ import health.countersign.domain.TouchKey;
 import health.countersign.ledger.LedgerConsortiumFixture;
 import health.countersign.ledger.TestEpoch;
 import health.countersign.ledger.TestLane;
-import health.countersign.processes.BrowserModules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -10,7 +10,6 @@ import health.countersign.platform.auth.SmartSettings;
 import health.countersign.platform.http.HttpApi;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.settings.Settings;
-import health.countersign.processes.BrowserModules;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -90,6 +89,12 @@ class RecordPageTest {
         }
 
         BrowserModules.copyTo(directory, List.of("page.mjs")).run("page.mjs", List.of());
+    }
+
+    @Test
+    void hashFunctionsAgreeWithNode() throws Exception {
+        assertThat(BrowserModules.withVerifier(directory, "digests.mjs").run("digests.mjs", List.of()))
+                .contains("701 lengths agree");
     }
 
     /** Returns all files that the page references, directly or indirectly, by name. */

@@ -1,5 +1,10 @@
-package health.countersign.processes;
+package health.countersign.server.page;
 
+import health.countersign.platform.http.WebFile;
+import health.countersign.processes.CommandRunner;
+import health.countersign.processes.ExecutableLocator;
+import health.countersign.processes.ExternalDependency;
+import health.countersign.processes.ProcessFailedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -8,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * Runs browser JavaScript modules under Node for tests.
@@ -17,22 +21,13 @@ import java.util.stream.Stream;
  */
 public record BrowserModules(Path directory) {
     private static final String FOLDER = "/record/";
-    private static final List<String> VERIFIER_MODULES = List.of(
-            "verify.js",
-            "agreement.js",
-            "amendment.js",
-            "consortium.js",
-            "lane.js",
-            "numbers.js",
-            "transaction.js",
-            "hashes.js",
-            "noble-hashes.js");
 
-    /** Copies a script to the directory, together with the modules that the web page uses to verify a record. */
+    /** Copies a script to the directory, together with the files that the record page serves. */
     public static BrowserModules withVerifier(Path directory, String script) throws IOException {
-        return copyTo(
-                directory,
-                Stream.concat(VERIFIER_MODULES.stream(), Stream.of(script)).toList());
+        for (Map.Entry<String, WebFile> file : RecordPage.FILES.files().entrySet()) {
+            Files.write(directory.resolve(file.getKey()), file.getValue().bytes().getBytes());
+        }
+        return copyTo(directory, List.of(script));
     }
 
     /**
