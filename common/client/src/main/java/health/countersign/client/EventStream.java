@@ -132,7 +132,7 @@ public final class EventStream implements AutoCloseable {
     }
 
     private ConnectException unreachable(String why) {
-        return new ConnectException("the stream at %s: %s".formatted(address(), why));
+        return new ConnectException("connection to the event stream at %s failed: %s".formatted(address(), why));
     }
 
     private void connected(WebSocket connection) {
@@ -148,8 +148,8 @@ public final class EventStream implements AutoCloseable {
         });
         connection.closeHandler(v -> {
             if (connection == socket) {
-                lost(unreachable(
-                        "closed with %s %s".formatted(connection.closeStatusCode(), connection.closeReason())));
+                lost(unreachable("closed with status %s, reason: %s"
+                        .formatted(connection.closeStatusCode(), connection.closeReason())));
             }
         });
         connection.writeTextMessage(new JsonObject()

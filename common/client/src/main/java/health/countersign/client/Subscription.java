@@ -26,7 +26,7 @@ public record Subscription(List<URI> services, JsonObject filter, String cursor)
     public Subscription {
         services = List.copyOf(services);
         if (services.isEmpty()) {
-            throw new IllegalArgumentException("a subscription needs a service");
+            throw new IllegalArgumentException("a subscription must have at least one service URL");
         }
     }
 }

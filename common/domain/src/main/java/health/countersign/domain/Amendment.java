@@ -117,7 +117,8 @@ public record Amendment(
                     fields.list("signatures", MemberSignature::of));
         });
         if (!CanonicalJson.text(amendment.tree()).equals(CanonicalJson.text(tree))) {
-            throw new MalformedException("/document", "a policy or a list is not in the form that members sign");
+            throw new MalformedException(
+                    "/document", "a policy or list is not in the canonical form that members sign");
         }
         return amendment;
     }

@@ -36,7 +36,7 @@ public final class Base64Url {
 
     static void require(String text, int bytes, String what) {
         if (decode(text).length != bytes) {
-            throw new IllegalArgumentException("%s has %d bytes".formatted(what, bytes));
+            throw new IllegalArgumentException("%s must be %d bytes long".formatted(what, bytes));
         }
     }
 }

@@ -44,11 +44,12 @@ public record Batch(
         late = List.copyOf(late);
         numbers = List.copyOf(numbers);
         if (!numbers.isEmpty() && numbers.size() != changes.size()) {
-            throw new IllegalArgumentException("a batch has a number for each change, or none");
+            throw new IllegalArgumentException("a batch must have one card sequence number per change, or none at all");
         }
-        Hex.require(parent, 32, "a parent");
+        Hex.require(parent, 32, "the parent transaction id");
         if (lane < 0 || seq < 1 || attempt < 1) {
-            throw new IllegalArgumentException("lanes count from 0, batches and attempts from 1");
+            throw new IllegalArgumentException(
+                    "'lane' must not be negative, and 'seq' and 'attempt' must be at least 1");
         }
     }
 
@@ -125,7 +126,7 @@ public record Batch(
         List<CardSequenceNumber> numbers =
                 fields.has(NUMBERS) ? fields.list(NUMBERS, CardSequenceNumber::of) : List.of();
         if (fields.has(NUMBERS) && numbers.isEmpty()) {
-            throw fields.malformed(NUMBERS, "'numbers' is empty");
+            throw fields.malformed(NUMBERS, "'numbers' must not be an empty list");
         }
         fields.constant("v", fields.has(AMENDMENT) || fields.has(NUMBERS) ? FORMAT : 1L);
         Batch batch = new Batch(

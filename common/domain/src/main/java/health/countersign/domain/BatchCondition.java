@@ -4,27 +4,29 @@ import java.util.Locale;
 
 /** The conditions that a batch and each of its changes must satisfy. An objection names the violated condition. */
 public enum BatchCondition {
-    CONSORTIUM("the batch or change was made under another version of the consortium document"),
-    LANE("the batch or card belongs to another lane"),
-    SEQUENCE("the batch does not have the next number of its lane"),
-    PARENT("the batch does not name the lane's last transaction as the one before it"),
+    CONSORTIUM("the batch or change was created under a different version of the consortium document"),
+    LANE("the batch or card belongs to a different lane"),
+    SEQUENCE("the batch does not have the next sequence number in its lane"),
+    PARENT("the batch's parent is not the lane's latest transaction"),
     LIMITS("the batch is empty or too large"),
-    LOCK("the condition of the transaction's output does not follow from the seal policy"),
+    LOCK("the spending condition of the transaction's output does not match the seal policy"),
     REPEATED("the change is already committed"),
-    POLICY("the change names another policy than the section's"),
-    PARTIES("the change names other parties than its card"),
-    AUTHOR("the author may not write this section, or is not a party of the card"),
-    AUTHOR_SIGNATURE("the author's signature does not verify"),
-    ANSWERS("an approval or refusal does not verify, is repeated, or its organization may not answer"),
-    QUORUM("the approvals do not satisfy the policy"),
-    BASES("the change corrects a version that is not the current one"),
-    REQUIREMENTS("a change that this one requires was not committed before it"),
+    POLICY("the change's endorsement policy does not match the policy of its section"),
+    PARTIES("the change's parties do not match the card's parties, or its handover is invalid"),
+    AUTHOR("the author is not allowed to write to this section, or is not a party to the card"),
+    AUTHOR_SIGNATURE("the author's signature is invalid"),
+    ANSWERS("an approval or refusal is invalid, is a duplicate, or is from an organization that may not"
+            + " review the change"),
+    QUORUM("the approvals do not satisfy the endorsement policy"),
+    BASES("the change is based on a version that is not the current version"),
+    REQUIREMENTS("the change depends on another change that was not committed before it"),
     CARD("the card has not been opened"),
-    SECTION_KEYS("no change has created the keys of the section"),
-    AMENDMENT("the amendment does not follow the document in force, or too few signed it"),
-    NUMBERS("the changes do not have the next numbers of their cards"),
-    FORM("the change has a form that the consortium has not switched on, or that does not fit its section"),
-    GROUP("the changes of its group do not all stand, side by side and in their order");
+    SECTION_KEYS("the section's keys have not been created by any change"),
+    AMENDMENT("the amendment is not a valid successor to the current consortium document, or has too few signatures"),
+    NUMBERS("the changes do not have the next sequence numbers of their cards"),
+    FORM("the change uses a protocol feature that the consortium has not enabled, or that does not"
+            + " apply to its section"),
+    GROUP("the changes in this change's group are not all present, valid, adjacent and in order");
 
     private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
     private final String description;

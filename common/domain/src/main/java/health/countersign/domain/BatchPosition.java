@@ -8,7 +8,8 @@ package health.countersign.domain;
 public record BatchPosition(int lane, long seq, int attempt, Digest message) {
     public BatchPosition {
         if (lane < 0 || seq < 1 || attempt < 1) {
-            throw new IllegalArgumentException("lanes count from 0, batches and attempts from 1");
+            throw new IllegalArgumentException(
+                    "'lane' must not be negative, and 'seq' and 'attempt' must be at least 1");
         }
     }
 

@@ -47,7 +47,8 @@ public final class CanonicalJson {
         } else if (value instanceof List<?> list) {
             writeArray(list, out);
         } else {
-            throw new IllegalArgumentException("a " + value.getClass().getSimpleName() + " has no canonical form here");
+            throw new IllegalArgumentException(
+                    "cannot write a value of type " + value.getClass().getSimpleName() + " as canonical JSON");
         }
     }
 
@@ -98,7 +99,7 @@ public final class CanonicalJson {
                 && at + 1 < string.length()
                 && Character.isLowSurrogate(string.charAt(at + 1));
         if (!pair) {
-            throw new IllegalArgumentException("a lone surrogate has no UTF-8 form");
+            throw new IllegalArgumentException("cannot encode a string with an unpaired surrogate as UTF-8");
         }
         return at + 1;
     }

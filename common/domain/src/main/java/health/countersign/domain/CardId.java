@@ -8,7 +8,7 @@ import java.util.UUID;
 public record CardId(String value) implements Comparable<CardId> {
     public CardId {
         if (!UUID.fromString(value).toString().equals(value)) {
-            throw new IllegalArgumentException("a card id is a UUID in lower-case canonical text");
+            throw new IllegalArgumentException("a card id must be a UUID in canonical lowercase form");
         }
     }
 

@@ -17,7 +17,9 @@ public record CardSequenceNumber(long number, Optional<ChangeId> before) {
 
     public CardSequenceNumber {
         if (number < 1 || before.isPresent() != number > 1) {
-            throw new IllegalArgumentException("changes count from 1, and all but the first have one before them");
+            throw new IllegalArgumentException(
+                    "a card sequence number must be at least 1, and must name the previous change if and"
+                            + " only if it is above 1");
         }
     }
 

@@ -18,7 +18,9 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
     public Citation {
         opened = List.copyOf(opened);
         if (opened.isEmpty() || leaves < 1 || leaves % LEAVES_PER_ENTRY != 0) {
-            throw new IllegalArgumentException("a citation opens a leaf of whole entries");
+            throw new IllegalArgumentException(
+                    "a citation must disclose at least one leaf, and its total leaf count must correspond"
+                            + " to one or more whole entries");
         }
     }
 
@@ -33,7 +35,7 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
         public Leaf {
             path = List.copyOf(path);
             if (random.length() != 32 || entry < 0) {
-                throw new IllegalArgumentException("a leaf has 32 random bytes");
+                throw new IllegalArgumentException("a leaf must have a 32-byte salt and a non-negative entry index");
             }
         }
 

@@ -28,9 +28,9 @@ public record Consortium(
         lanes = List.copyOf(lanes);
         annexSignatures = List.copyOf(annexSignatures);
         if (lanes.size() != document.lanes() || new HashSet<>(lanes).size() != lanes.size()) {
-            throw new IllegalArgumentException("the annex names each lane once");
+            throw new IllegalArgumentException("the consortium file must list each lane exactly once");
         }
-        lanes.forEach(lane -> Hex.require(lane, 32, "a lane"));
+        lanes.forEach(lane -> Hex.require(lane, 32, "a lane id"));
     }
 
     /** One member's signature. */
@@ -96,7 +96,8 @@ public record Consortium(
         if (!CanonicalJson.text(consortium.tree()).equals(CanonicalJson.text(tree))) {
             throw new MalformedException(
                     "/document",
-                    "a policy or a list is not in the form that members sign (copy the file from a member again)");
+                    "a policy or list is not in the canonical form that members sign (get a new copy of"
+                            + " the file from a member)");
         }
         return consortium;
     }

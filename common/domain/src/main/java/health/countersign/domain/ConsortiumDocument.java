@@ -40,7 +40,9 @@ public record ConsortiumDocument(
         organizations = List.copyOf(organizations);
         sections = Map.copyOf(new EnumMap<>(sections));
         if (lanes < 1 || lanes > 256 || previous.isPresent() != version.version() > 1) {
-            throw new IllegalArgumentException("lanes are 1 to 256; every version but the first has a previous one");
+            throw new IllegalArgumentException(
+                    "the number of lanes must be between 1 and 256, and 'previous' must be set in every"
+                            + " version except the first");
         }
         JsonTrees.ascending(organizations.stream().map(Organization::id).toList(), "organizations");
         requireDistinctKeys(organizations);
@@ -125,7 +127,8 @@ public record ConsortiumDocument(
                     || !members.containsAll(others)
                     || others.isEmpty()
                     || others.contains(member)) {
-                throw new IllegalArgumentException("%s and its partners must be different members".formatted(member));
+                throw new IllegalArgumentException(
+                        "%s must be a member, and its partners must be one or more other members".formatted(member));
             }
             checked.put(member, JsonTrees.ascending(others, PARTNERS));
         });
@@ -139,7 +142,7 @@ public record ConsortiumDocument(
             keys.addAll(List.of(own.approval(), own.seal(), own.recovery(), own.wrapping()));
         }
         if (keys.size() != 4 * organizations.size()) {
-            throw new IllegalArgumentException("no key belongs to two organizations");
+            throw new IllegalArgumentException("two organizations must not share a key");
         }
     }
 
@@ -212,7 +215,7 @@ public record ConsortiumDocument(
                 fields.string("ledger"),
                 fields.optionalObject(PARTNERS, ConsortiumDocument::partners).orElse(Map.of()));
         if (fields.has(PARTNERS) && document.partners().isEmpty()) {
-            throw fields.malformed(PARTNERS, "malformed value");
+            throw fields.malformed(PARTNERS, "'partners' must not be empty");
         }
         fields.end();
         return document;

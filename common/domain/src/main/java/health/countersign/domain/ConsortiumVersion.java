@@ -7,7 +7,7 @@ public record ConsortiumVersion(String id, long version) {
     public ConsortiumVersion {
         new OrganizationId(id);
         if (version < 1) {
-            throw new IllegalArgumentException("versions count from 1");
+            throw new IllegalArgumentException("a consortium version must be at least 1");
         }
     }
 

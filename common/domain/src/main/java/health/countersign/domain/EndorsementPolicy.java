@@ -62,7 +62,8 @@ public sealed interface EndorsementPolicy {
         public QuorumOf {
             of = List.copyOf(of);
             if (of.isEmpty() || Set.copyOf(of).size() != of.size()) {
-                throw new IllegalArgumentException("a list names one thing or more, each once");
+                throw new IllegalArgumentException(
+                        "a list in a policy must have at least one element and no duplicates");
             }
         }
 
@@ -114,7 +115,7 @@ public sealed interface EndorsementPolicy {
 
         static Quorum atLeast(int needed) {
             if (needed < 1 || needed > ResolvedPolicy.MAX_LEAVES) {
-                throw new IllegalArgumentException("a quorum is 1 to " + ResolvedPolicy.MAX_LEAVES);
+                throw new IllegalArgumentException("a quorum must be between 1 and " + ResolvedPolicy.MAX_LEAVES);
             }
             return new Quorum(needed + " of ", needed);
         }

@@ -229,7 +229,7 @@ public final class EventSerializer {
             return TYPES.stream()
                     .filter(eventType -> eventType.type().equals(type))
                     .findFirst()
-                    .orElseThrow(() -> fields.malformed("type", "unknown event"))
+                    .orElseThrow(() -> fields.malformed("type", "unknown event type"))
                     .read()
                     .apply(fields);
         });

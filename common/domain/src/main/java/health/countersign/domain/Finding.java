@@ -13,7 +13,7 @@ public record Finding(String code, String pointer) {
 
     public Finding {
         if (!CODE.matcher(code).matches() || !POINTER.matcher(pointer).matches()) {
-            throw new IllegalArgumentException("a finding is a code and a JSON pointer");
+            throw new IllegalArgumentException("a finding must have a valid code and a valid JSON pointer");
         }
     }
 

@@ -12,7 +12,7 @@ public record Handover(List<OrganizationId> parties, boolean history) {
     public Handover {
         parties = JsonTrees.ascending(parties, "parties");
         if (parties.isEmpty()) {
-            throw new IllegalArgumentException("a card has a party");
+            throw new IllegalArgumentException("a handover must name at least one party");
         }
     }
 

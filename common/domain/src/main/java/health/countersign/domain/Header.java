@@ -51,11 +51,13 @@ public record Header(
         requires = JsonTrees.ascending(requires, "requires");
         touches = List.copyOf(touches);
         if (touches.isEmpty() || touches.size() > MAX_TOUCHES || requires.size() > MAX_TOUCHES) {
-            throw new IllegalArgumentException("a change touches and requires 1 to " + MAX_TOUCHES + " things");
+            throw new IllegalArgumentException(
+                    "a change must have at least one touch; touches and requirements are each limited to "
+                            + MAX_TOUCHES);
         }
         JsonTrees.ascending(touches.stream().map(Touch::key).toList(), "touches");
         if (!extensions.group().isEmpty() && !extensions.group().contains(commitment)) {
-            throw new IllegalArgumentException("a change is one of its group");
+            throw new IllegalArgumentException("a change's group must include the change itself");
         }
         deadline = Instant.ofEpochMilli(deadline.toEpochMilli());
     }

@@ -34,10 +34,11 @@ public record HeaderExtensions(
         readers = JsonTrees.ascending(readers, READERS);
         group = List.copyOf(group);
         if (group.size() == 1 || group.size() > MAX_GROUP || Set.copyOf(group).size() < group.size()) {
-            throw new IllegalArgumentException("a group has 2 to " + MAX_GROUP + " different changes");
+            throw new IllegalArgumentException("a group must have 2 to " + MAX_GROUP + " distinct changes");
         }
         if (erasure.isPresent() && (handover.isPresent() || !readers.isEmpty() || !group.isEmpty())) {
-            throw new IllegalArgumentException("an erasure does nothing else");
+            throw new IllegalArgumentException(
+                    "an erasure cannot be combined with a handover, readers by consent or a group");
         }
     }
 
@@ -72,7 +73,7 @@ public record HeaderExtensions(
     private static <T> List<T> nonEmptyList(StrictObjectReader header, String name, Function<String, T> reader) {
         List<T> items = header.has(name) ? header.values(name, reader) : List.of();
         if (header.has(name) && items.isEmpty()) {
-            throw header.malformed(name, "'" + name + "' is empty");
+            throw header.malformed(name, "'" + name + "' must not be an empty list");
         }
         return items;
     }

@@ -10,7 +10,7 @@ final class Hex {
 
     static String require(String hex, int bytes, String what) {
         if (hex.length() != 2 * bytes || !isLower(hex)) {
-            throw new IllegalArgumentException("%s must be %d lower-case hex digits".formatted(what, 2 * bytes));
+            throw new IllegalArgumentException("%s must be %d lowercase hex digits".formatted(what, 2 * bytes));
         }
         return hex;
     }

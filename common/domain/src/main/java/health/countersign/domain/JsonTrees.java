@@ -15,7 +15,7 @@ final class JsonTrees {
         if (tree instanceof List<?> list && list.size() == size) {
             return list;
         }
-        throw new MalformedException("", "a list of " + size + " is missing");
+        throw new MalformedException("", "expected a list of " + size + " elements");
     }
 
     static <T> List<Object> list(Collection<T> items, Function<T, ?> tree) {
@@ -45,7 +45,7 @@ final class JsonTrees {
     static <T extends Comparable<T>> List<T> ascending(List<T> items, String what) {
         for (int i = 1; i < items.size(); i++) {
             if (items.get(i - 1).compareTo(items.get(i)) >= 0) {
-                throw new IllegalArgumentException(what + " must be ascending and distinct");
+                throw new IllegalArgumentException(what + " must be in ascending order, without duplicates");
             }
         }
         return List.copyOf(items);

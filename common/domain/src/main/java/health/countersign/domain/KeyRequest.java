@@ -25,7 +25,8 @@ public record KeyRequest(
     public KeyRequest {
         contents = JsonTrees.ascending(contents, "contents");
         if (contents.size() > MAX_CONTENTS || attempt < 0) {
-            throw new IllegalArgumentException("a request names at most " + MAX_CONTENTS + " contents");
+            throw new IllegalArgumentException("a key request must list at most " + MAX_CONTENTS
+                    + " contents, and 'attempt' must not be negative");
         }
     }
 

@@ -21,10 +21,10 @@ public record LedgerChain(String chain, List<Validator> validators) {
         Set<PublicKey> keys = new HashSet<>();
         validators.forEach(validator -> keys.add(validator.key()));
         if (!chain.matches("[!-~]{1," + MAX_CHAIN_ID_LENGTH + "}")) {
-            throw new IllegalArgumentException("the id of a chain is 1 to 50 visible characters");
+            throw new IllegalArgumentException("a chain id must be 1 to 50 visible ASCII characters");
         }
         if (validators.isEmpty() || validators.size() > MAX_VALIDATORS || keys.size() != validators.size()) {
-            throw new IllegalArgumentException("a chain has 1 to 256 validators, each once");
+            throw new IllegalArgumentException("a chain must have 1 to 256 validators, without duplicates");
         }
     }
 
@@ -38,7 +38,7 @@ public record LedgerChain(String chain, List<Validator> validators) {
 
         public Validator {
             if (power < 1 || power > MAX_POWER) {
-                throw new IllegalArgumentException("a validator's power is 1 to 2^40");
+                throw new IllegalArgumentException("a validator's voting power must be between 1 and 2^40");
             }
         }
 

@@ -10,7 +10,7 @@ public record LedgerPosition(int lane, long seq, String transaction, long height
     public LedgerPosition {
         Hex.require(transaction, 32, "a transaction id");
         if (lane < 0 || seq < 0 || height < 0) {
-            throw new IllegalArgumentException("lane, seq and height are not negative");
+            throw new IllegalArgumentException("'lane', 'seq' and 'height' must not be negative");
         }
     }
 

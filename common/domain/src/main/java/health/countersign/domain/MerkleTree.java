@@ -34,16 +34,17 @@ public final class MerkleTree {
     /** Computes the root from one leaf and its path. Rejects a path of the wrong length. */
     public static Digest rootFrom(Digest leaf, int index, int size, List<Digest> path) {
         if (index < 0 || index >= size) {
-            throw new IllegalArgumentException("leaf %d of %d".formatted(index, size));
+            throw new IllegalArgumentException(
+                    "leaf index %d is out of range for a tree of %d leaves".formatted(index, size));
         }
         if (size == 1) {
             if (!path.isEmpty()) {
-                throw new IllegalArgumentException("the path is too long");
+                throw new IllegalArgumentException("the Merkle path is too long");
             }
             return leaf;
         }
         if (path.isEmpty()) {
-            throw new IllegalArgumentException("the path is too short");
+            throw new IllegalArgumentException("the Merkle path is too short");
         }
         int split = split(size);
         Digest sibling = path.get(path.size() - 1);

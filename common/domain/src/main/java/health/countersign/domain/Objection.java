@@ -12,7 +12,7 @@ public record Objection(
     public Objection {
         violations = List.copyOf(violations);
         if (violations.isEmpty() || violations.size() > MAX_VIOLATIONS) {
-            throw new IllegalArgumentException("an objection names 1 to " + MAX_VIOLATIONS + " violations");
+            throw new IllegalArgumentException("an objection must list 1 to " + MAX_VIOLATIONS + " violations");
         }
     }
 

@@ -11,7 +11,7 @@ public record Organization(OrganizationId id, String name, Set<Role> roles, Keys
     public Organization {
         roles = Set.copyOf(roles);
         if (roles.isEmpty() || name.isBlank()) {
-            throw new IllegalArgumentException("an organization has a name and a role");
+            throw new IllegalArgumentException("an organization must have a name and at least one role");
         }
     }
 
@@ -22,7 +22,8 @@ public record Organization(OrganizationId id, String name, Set<Role> roles, Keys
     public record Keys(PublicKey approval, PublicKey seal, PublicKey recovery, PublicKey wrapping) {
         public Keys {
             if (new HashSet<>(List.of(approval, seal, recovery, wrapping)).size() != 4) {
-                throw new IllegalArgumentException("each use has a key of its own");
+                throw new IllegalArgumentException(
+                        "an organization's approval, seal, recovery and wrapping keys must all be different");
             }
         }
 

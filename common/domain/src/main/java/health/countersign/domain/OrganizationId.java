@@ -9,7 +9,8 @@ public record OrganizationId(String value) implements Comparable<OrganizationId>
                 || value.length() > MAX_LENGTH
                 || !isLetter(value.charAt(0))
                 || !value.chars().allMatch(OrganizationId::isAllowed)) {
-            throw new IllegalArgumentException("an organization id is 2 to 63 of a-z 0-9 -, beginning with a letter");
+            throw new IllegalArgumentException(
+                    "an organization id must be 2 to 63 characters (a-z, 0-9 or '-') and start with a letter");
         }
     }
 

@@ -32,17 +32,18 @@ public final class PolicyParser {
         PolicyParser parser = new PolicyParser(tokens(text));
         EndorsementPolicy policy = parser.policy(1);
         if (parser.next != parser.tokens.size()) {
-            throw new IllegalArgumentException("the policy goes on after its end");
+            throw new IllegalArgumentException("unexpected text after the end of the policy");
         }
         if (policy.text().length() > MAX_LENGTH) {
-            throw new IllegalArgumentException("a policy has at most " + MAX_LENGTH + " characters as it is printed");
+            throw new IllegalArgumentException(
+                    "the policy exceeds the limit of " + MAX_LENGTH + " characters in its canonical form");
         }
         return policy;
     }
 
     private static List<String> tokens(String text) {
         if (text.length() > MAX_LENGTH) {
-            throw new IllegalArgumentException("a policy has at most " + MAX_LENGTH + " characters");
+            throw new IllegalArgumentException("the policy exceeds the limit of " + MAX_LENGTH + " characters");
         }
         List<String> tokens = new ArrayList<>();
         Matcher matcher = TOKEN.matcher(text);
@@ -52,7 +53,7 @@ public final class PolicyParser {
             at = matcher.end();
         }
         if (!text.substring(at).isBlank()) {
-            throw new IllegalArgumentException("a policy has a character at " + at + " that does not belong there");
+            throw new IllegalArgumentException("the policy has an unexpected character at offset " + at);
         }
         return tokens;
     }
@@ -71,7 +72,8 @@ public final class PolicyParser {
 
     private EndorsementPolicy list(Quorum quorum, int depth) {
         if (depth > MAX_DEPTH) {
-            throw new IllegalArgumentException("a policy is at most " + MAX_DEPTH + " lists deep");
+            throw new IllegalArgumentException(
+                    "lists in a policy must not be nested more than " + MAX_DEPTH + " levels deep");
         }
         expect("(");
         List<EndorsementPolicy> parts = new ArrayList<>();
@@ -97,13 +99,13 @@ public final class PolicyParser {
 
     private void expect(String token) {
         if (!take().equals(token)) {
-            throw new IllegalArgumentException("the policy misses a '" + token + "'");
+            throw new IllegalArgumentException("expected '" + token + "' in the policy");
         }
     }
 
     private String take() {
         if (next == tokens.size()) {
-            throw new IllegalArgumentException("the policy ends too early");
+            throw new IllegalArgumentException("unexpected end of the policy");
         }
         return tokens.get(next++);
     }

@@ -4,7 +4,7 @@ package health.countersign.domain;
 public record Proposal(ChangeId id, Header header, Signature signature) {
     public Proposal {
         if (!id.equals(ChangeId.of(header))) {
-            throw new IllegalArgumentException("a change id is the hash of its header");
+            throw new IllegalArgumentException("a change id must be the hash of the change's header");
         }
     }
 

@@ -7,11 +7,11 @@ import java.util.Map;
 public sealed interface Rejection {
     /** The human-readable description of each code. */
     Map<String, String> DESCRIPTIONS = Map.of(
-            "refused", "The quorum can no longer be reached: too many organizations refused.",
-            "stale", "Another change of the same version was committed first.",
-            "requirement-rejected", "A change that this one requires was rejected or expired.",
-            "unsealable", "Enough organizations objected to its batch.",
-            "consortium-changed", "The change was made under another version of the consortium document.");
+            "refused", "Too many organizations refused the change, so it can no longer get the required approvals.",
+            "stale", "Another change based on the same version was committed first.",
+            "requirement-rejected", "This change depends on another change that was rejected or has expired.",
+            "unsealable", "The change cannot be committed because too many organizations objected to its batch.",
+            "consortium-changed", "The change was created under a different version of the consortium document.");
 
     /** Returns the stable rejection code, which is also shown to users. */
     String code();
@@ -104,7 +104,7 @@ public sealed interface Rejection {
                 new Unsealable(
                         fields.value("condition", BatchCondition::of), fields.values("objecting", OrganizationId::new));
             case "consortium-changed" -> new ConsortiumChanged(fields.integer("version"));
-            default -> throw fields.malformed("code", "unknown rejection");
+            default -> throw fields.malformed("code", "unknown rejection code");
         });
     }
 }

@@ -52,7 +52,10 @@ public sealed interface ResolvedPolicy {
         public Threshold {
             of = List.copyOf(of);
             if (needed < 1 || needed > of.size() || Set.copyOf(of).size() != of.size()) {
-                throw new IllegalArgumentException("%d of %d distinct parts".formatted(needed, of.size()));
+                throw new IllegalArgumentException(
+                        ("invalid threshold %d of %d: it must be between 1 and the number of sub-policies,"
+                                        + " which must be distinct")
+                                .formatted(needed, of.size()));
             }
         }
 

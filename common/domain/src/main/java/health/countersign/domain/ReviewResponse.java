@@ -44,7 +44,7 @@ public sealed interface ReviewResponse {
         if (event instanceof ApprovalRefused refused) {
             return refused.refusal();
         }
-        throw new MalformedException("/type", "must be an answer");
+        throw new MalformedException("/type", "expected an approval or a refusal");
     }
 
     /** An approval of a change. Its remarks are findings that did not prevent the approval. */
@@ -123,7 +123,7 @@ public sealed interface ReviewResponse {
         public Refusal {
             reasons = requireWithinLimit(reasons);
             if (reasons.isEmpty()) {
-                throw new IllegalArgumentException("a refusal has a reason");
+                throw new IllegalArgumentException("a refusal must have at least one reason");
             }
         }
 
@@ -194,7 +194,8 @@ public sealed interface ReviewResponse {
 
     private static List<Finding> requireWithinLimit(List<Finding> findings) {
         if (findings.size() > MAX_FINDINGS) {
-            throw new IllegalArgumentException("an answer has at most " + MAX_FINDINGS + " findings");
+            throw new IllegalArgumentException(
+                    "an approval or refusal must have at most " + MAX_FINDINGS + " findings");
         }
         return List.copyOf(findings);
     }

@@ -11,7 +11,8 @@ public record Role(String value) implements Comparable<Role> {
 
     public Role {
         if (!PATTERN.matcher(value).matches()) {
-            throw new IllegalArgumentException("a role is 2 to 63 of a-z 0-9 -, beginning with a letter");
+            throw new IllegalArgumentException(
+                    "a role must be 2 to 63 characters (a-z, 0-9 or '-') and start with a letter");
         }
     }
 

@@ -10,7 +10,7 @@ public record SectionTerms(Set<Role> writers, Set<Role> readers, EndorsementPoli
         writers = Set.copyOf(writers);
         readers = Set.copyOf(readers);
         if (!readers.containsAll(writers)) {
-            throw new IllegalArgumentException("whoever writes a section reads it");
+            throw new IllegalArgumentException("every role that writes a section must also be one of its readers");
         }
     }
 

@@ -17,7 +17,7 @@ public final class Sha256 {
             List.of(parts).forEach(digest::update);
             return digest.digest();
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("this JDK does not provide SHA-256", e);
         }
     }
 
@@ -34,7 +34,7 @@ public final class Sha256 {
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
             return mac;
         } catch (NoSuchAlgorithmException | InvalidKeyException e) {
-            throw new IllegalStateException("every JDK has HmacSHA256", e);
+            throw new IllegalStateException("cannot initialize HmacSHA256", e);
         }
     }
 }

@@ -52,7 +52,7 @@ public final class StrictObjectReader {
         if (tree instanceof Map<?, ?> map) {
             return new StrictObjectReader(pointer, map);
         }
-        throw new MalformedException(pointer, "an object is missing");
+        throw new MalformedException(pointer, "expected a JSON object");
     }
 
     /**
@@ -148,7 +148,7 @@ public final class StrictObjectReader {
     public void end() {
         for (Object key : map.keySet()) {
             if (!read.contains(key)) {
-                throw new MalformedException(pointer, "there is a field that does not belong here");
+                throw new MalformedException(pointer, "the object has an unknown field");
             }
         }
     }

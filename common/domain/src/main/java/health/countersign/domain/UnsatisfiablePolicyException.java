@@ -6,12 +6,13 @@ package health.countersign.domain;
  */
 public final class UnsatisfiablePolicyException extends IllegalArgumentException {
     public UnsatisfiablePolicyException(String part) {
-        super("nobody can satisfy '" + part + "'");
+        super("the policy term '" + part + "' cannot be satisfied");
     }
 
     /** Creates the exception for a policy that organizations could satisfy without reading the content. */
     UnsatisfiablePolicyException(Section section, OrganizationId author) {
-        super("section %s could be endorsed by organizations none of which reads it (author %s)"
+        super(("the policy of section %s can be satisfied without approval from any organization that can"
+                        + " read the section (author %s)")
                 .formatted(section, author));
     }
 }

@@ -170,8 +170,9 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFiles files, BinaryUpl
                 422,
                 "binary-unknown",
                 "Unknown Binary",
-                "This server does not have Binary/" + file
-                        + ". One that no resource names is kept for a day: send it again.");
+                "Binary/" + file
+                        + " was not found on this server. A Binary that no resource references is stored for only"
+                        + " one day. Upload it again.");
     }
 
     private Future<byte[]> moveInlineData(

@@ -57,7 +57,7 @@ record BinaryApi(
                     405,
                     "method-not-allowed",
                     "Method not supported",
-                    "A Binary never changes, and this server gives it its id: send it by POST.");
+                    "A Binary cannot be updated, and the server assigns its id. Use POST to create a Binary.");
         });
     }
 
@@ -70,7 +70,9 @@ record BinaryApi(
                         .with("etag", BinaryResponseWriter.etag(binary)))
                 .compose(response -> response.send(context))
                 .onFailure(failure -> context.fail(
-                        context.response().closed() ? Problems.malformed("The body broke off.") : failure));
+                        context.response().closed()
+                                ? Problems.malformed("The connection closed before the request body was complete.")
+                                : failure));
     }
 
     private Future<Binary> uploadStream(RoutingContext context, Caller caller) {
@@ -81,7 +83,10 @@ record BinaryApi(
         }
         if (Gzip.isEncoded(request)) {
             throw new ProblemException(
-                    415, "compressed", "Compressed", "Send a Binary as it is, without Content-Encoding.");
+                    415,
+                    "compressed",
+                    "Compressed",
+                    "Compressed Binary uploads are not supported. Send the file without Content-Encoding.");
         }
         HttpApi.disableTimeout(context);
         if ("100-continue".equalsIgnoreCase(request.getHeader("expect"))) {

@@ -33,24 +33,24 @@ record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFile
             return Optional.of(Problem.of(
                     422,
                     "amendment-missing",
-                    "Not switched on",
-                    "The consortium has not switched on attachments yet: that takes an amendment."
-                            + " Until then a resource can have about 500 kB."));
+                    "Protocol feature not enabled",
+                    "Attachments are not enabled yet; the consortium must enable them with an amendment."
+                            + " Until then, a resource is limited to about 500 kB."));
         }
         return files.hasStorage()
                 ? Optional.empty()
                 : Optional.of(Problem.of(
                         501,
                         "attachments-not-kept",
-                        "No store for attachments",
-                        "This service has no place for attachments: its operator must set 'store.attachments'."
-                                + " Until then a resource can have about 500 kB."));
+                        "Attachment storage not configured",
+                        "This service has no attachment storage; its operator must set"
+                                + " 'store.attachments'. Until then, a resource is limited to about 500 kB."));
     }
 
     /** Rejects a caller that may not upload Binaries, and every caller while uploads are unavailable. */
     void require(Caller caller) {
         if (caller.access(Permission.CREATE, BinaryLookup.TYPE) == FhirAccess.NONE) {
-            throw Problems.forbidden("The token has no scope to write this type.");
+            throw Problems.forbidden("The token has no scope to write this resource type.");
         }
         unavailableReason().ifPresent(problem -> {
             throw problem.exception();
@@ -70,7 +70,7 @@ record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFile
     Future<Binary> upload(Caller caller, JsonNode resource, String request) {
         return store.compute(() -> InlineAttachmentFinder.decode(
                                 resource.path("data").asText())
-                        .orElseThrow(() -> Problems.malformed("Binary.data must be there, and be base64.")))
+                        .orElseThrow(() -> Problems.malformed("Binary.data is required and must be base64-encoded.")))
                 .compose(bytes -> files.store(bytes, request))
                 .compose(stored ->
                         describe(caller, stored, resource.path("contentType").asText()));

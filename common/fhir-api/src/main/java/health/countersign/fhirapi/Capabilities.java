@@ -77,16 +77,16 @@ record Capabilities(LocalMember self, ValidationMode validation) {
         statement.putObject("software").put("name", "Countersign");
         statement
                 .putObject("implementation")
-                .put("description", "Records that " + self.id() + " shares")
+                .put("description", "Shared medical records at " + self.id())
                 .put("url", baseUrl);
         statement.put("fhirVersion", "4.0.1");
         statement.putArray("format").add("json").add("application/fhir+json");
         statement.putArray("patchFormat").add("application/json-patch+json").add("application/fhir+json");
         ObjectNode rest = statement.putArray("rest").addObject().put("mode", "server");
         String checked = validation == ValidationMode.BASE
-                ? "Resources that are written must meet all of FHIR's base definitions."
-                : "Resources that are written must have FHIR's structure.";
-        rest.put("documentation", checked + " Searches can chain references, forward and by _has.");
+                ? "On write, resources are validated against the complete FHIR base definitions."
+                : "On write, resources are validated for FHIR structure only.";
+        rest.put("documentation", checked + " Searches support chained parameters and reverse chaining (_has).");
         rest.set("security", security(smart));
         ArrayNode resources = rest.putArray("resource");
         SectionTable.r4().types().stream().sorted().forEach(type -> {
@@ -97,7 +97,7 @@ record Capabilities(LocalMember self, ValidationMode validation) {
         });
         ArrayNode bundles = rest.putArray("interaction");
         bundles.addObject().put("code", "batch");
-        bundles.addObject().put("code", "transaction").put("documentation", "About one patient.");
+        bundles.addObject().put("code", "transaction").put("documentation", "A transaction is limited to one patient.");
         ArrayNode parameters = rest.putArray("searchParam");
         RESULT_PARAMETERS.forEach(
                 (name, type) -> parameters.addObject().put("name", name).put("type", type));

@@ -103,7 +103,8 @@ public final class FhirApi {
                         404,
                         "not-found",
                         "Not found",
-                        "No issuer of this service has the setting smart.token-endpoint."));
+                        "SMART is not configured: no token issuer of this service has the setting"
+                                + " smart.token-endpoint."));
         ApiResponse.json(200, document.toBuffer()).send(context);
     }
 }

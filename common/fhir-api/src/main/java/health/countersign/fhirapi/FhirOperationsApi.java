@@ -86,8 +86,8 @@ record FhirOperationsApi(
                 .filter(JsonNode::isValueNode)
                 .map(value -> Map.entry(name, value.asText()))
                 .findFirst()
-                .orElseThrow(
-                        () -> SearchQuery.invalid(name, "The parameter needs a simple value, such as valueString."));
+                .orElseThrow(() ->
+                        SearchQuery.invalid(name, "The parameter must have a primitive value, such as valueString."));
     }
 
     /**
@@ -125,7 +125,8 @@ record FhirOperationsApi(
         }
         if (!parseJson(resource).path(TYPE).asText().equals(type)) {
             throw Problems.malformed(
-                    "Send a resource of the type in the URL, as the body or as the parameter 'resource'.");
+                    "Expected a resource of the type given in the URL, either as the request body or in"
+                            + " the 'resource' parameter.");
         }
         return resource;
     }
@@ -143,8 +144,8 @@ record FhirOperationsApi(
                     400,
                     UnsupportedInteractions.CODE,
                     "Not supported",
-                    "$validate checks against FHIR's base definitions, with the mode create or update."
-                            + " Other profiles, modes and parameters are not supported.");
+                    "$validate checks only against the FHIR base definitions, with mode 'create' or"
+                            + " 'update'. Other profiles, modes and parameters are not supported.");
         }
     }
 

@@ -62,7 +62,7 @@ public record FhirRequestParser(
                 baseUrl(context),
                 PurposeOfUse.of(request),
                 deadline,
-                RequestParameters.parameter(context, "card", "the id of a card", CardId::new),
+                RequestParameters.parameter(context, "card", "a card id", CardId::new),
                 Optional.ofNullable(request.getParam("reason")).orElse(""),
                 isLenient(context),
                 RequestParameters.registration(context));
@@ -130,7 +130,10 @@ public record FhirRequestParser(
         String type = context.request().getHeader("content-type");
         if (type != null && !type.toLowerCase(Locale.ROOT).contains("json")) {
             throw new ProblemException(
-                    415, "unsupported-media-type", "Unsupported media type", "Send application/fhir+json.");
+                    415,
+                    "unsupported-media-type",
+                    "Unsupported media type",
+                    "The Content-Type must be JSON. Use application/fhir+json.");
         }
         return body;
     }
@@ -139,7 +142,10 @@ public record FhirRequestParser(
     static List<Map.Entry<String, String>> parameters(RoutingContext context) {
         if (Gzip.isEncoded(context.request()) && isForm(context)) {
             throw new ProblemException(
-                    415, "compressed", "Compressed", "Send a form uncompressed, without Content-Encoding.");
+                    415,
+                    "compressed",
+                    "Compressed",
+                    "Compressed form data is not supported. Send it without Content-Encoding.");
         }
         return Stream.concat(
                         context.queryParams().entries().stream(), context.request().formAttributes().entries().stream())

@@ -46,7 +46,7 @@ final class InlineAttachmentFinder {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("what was read as JSON is JSON", e);
+            throw new UncheckedIOException("failed to parse a resource that was already parsed as valid JSON", e);
         }
         return fields;
     }

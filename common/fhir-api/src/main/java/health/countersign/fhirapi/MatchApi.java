@@ -27,7 +27,7 @@ record MatchApi(LocalMember self, StoreExecutor store, FhirRequestParser request
     void match(RoutingContext context) {
         Caller caller = requests.caller(context);
         if (caller.access(Permission.SEARCH, "Patient") != FhirAccess.ALL) {
-            throw Problems.forbidden("$match needs a token that may search all Patients.");
+            throw Problems.forbidden("$match requires a token with a scope to search all Patients.");
         }
         List<Map.Entry<String, String>> query = FhirRequestParser.parameters(context);
         Supplier<byte[]> body = FhirRequestParser.body(context);
@@ -63,7 +63,7 @@ record MatchApi(LocalMember self, StoreExecutor store, FhirRequestParser request
             }
         }
         if (patients.size() != 1) {
-            throw Problems.malformed("$match needs exactly one parameter 'resource', which holds a Patient.");
+            throw Problems.malformed("$match requires exactly one 'resource' parameter, which must contain a Patient.");
         }
         return MatchRequest.of(patients.get(0), options);
     }

@@ -34,7 +34,7 @@ record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
      */
     static FhirPath of(String text) {
         if (text.length() > MAX_LENGTH) {
-            throw PatchException.malformed("A path can have at most " + MAX_LENGTH + " characters.");
+            throw PatchException.malformed("The path exceeds the limit of " + MAX_LENGTH + " characters.");
         }
         Parser parser =
                 new Parser(TOKEN.matcher(text).results().map(MatchResult::group).toList());
@@ -61,7 +61,8 @@ record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
     private static List<Element> children(List<Element> parents, String name) {
         if (!parents.isEmpty()
                 && parents.stream().allMatch(parent -> parent.keys(name).isEmpty())) {
-            throw PatchException.notApplicable("FHIR has no element '" + name + "' at this place.");
+            throw PatchException.notApplicable(
+                    "FHIR does not define an element '" + name + "' at this position in the path.");
         }
         return parents.stream()
                 .flatMap(parent -> parent.children(name).stream())
@@ -85,8 +86,10 @@ record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
     }
 
     private static PatchException unsupported() {
-        return PatchException.malformed("This FHIRPath is not supported. Use names, [0], first(), last(), ofType(),"
-                + " extension('url'), and where() with =, !=, exists(), empty(), and, or.");
+        return PatchException.malformed(
+                "This FHIRPath expression is invalid or unsupported. Use only element names, [0], first(),"
+                        + " last(), ofType(), extension('url'), and where() with the operators =, !=, exists(),"
+                        + " empty(), 'and' and 'or'.");
     }
 
     /** A recursive descent parser for paths. */
@@ -133,7 +136,8 @@ record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
 
         private static List<Element> requireType(List<Element> elements, String type) {
             if (!elements.stream().allMatch(ofType(type))) {
-                throw PatchException.notApplicable("The path is for a " + type + ", and this is none.");
+                throw PatchException.notApplicable(
+                        "The path expects the type '" + type + "', but the resource has a different type.");
             }
             return elements;
         }

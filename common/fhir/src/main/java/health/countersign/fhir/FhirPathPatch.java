@@ -32,7 +32,8 @@ record FhirPathPatch(Element resource) {
         TypedValue typedValue = valueFromPart(parent, name, part);
         FieldDefinition field = parent.structure().field(typedValue.key());
         if (!field.list() && !parent.children(field.element()).isEmpty()) {
-            throw PatchException.notApplicable("The resource has this element already. Replace it.");
+            throw PatchException.notApplicable(
+                    "The element already exists and cannot repeat. Use 'replace' instead of 'add'.");
         }
         List<Value> values = parent.values(typedValue.key());
         values.add(typedValue.value());
@@ -85,21 +86,22 @@ record FhirPathPatch(Element resource) {
         if (path.name().stream()
                 .flatMap(name -> parent.keys(name).stream())
                 .noneMatch(key -> parent.structure().field(key).list())) {
-            throw PatchException.notApplicable("The path must end with the name of a list.");
+            throw PatchException.notApplicable("The path must end with the name of a repeating element.");
         }
         return parent;
     }
 
     private static Element single(List<Element> found) {
         if (found.size() != 1) {
-            throw PatchException.notApplicable("The path must name one element, and names " + found.size() + ".");
+            throw PatchException.notApplicable(
+                    "The path must match exactly one element, but it matches " + found.size() + ".");
         }
         return found.get(0);
     }
 
     private static Element requireNonRoot(Element element) {
         if (element.parent() == null) {
-            throw PatchException.malformed("The path must name an element, not the resource itself.");
+            throw PatchException.malformed("The path must select an element, not the resource itself.");
         }
         return element;
     }
@@ -114,7 +116,8 @@ record FhirPathPatch(Element resource) {
         String key =
                 keys.size() == 1 ? keys.get(0) : name + valueField.orElse(VALUE).substring(VALUE.length());
         if (!keys.contains(key)) {
-            throw PatchException.notApplicable("FHIR has no element of this name and type at this place.");
+            throw PatchException.notApplicable(
+                    "FHIR does not define an element with this name and value type at this path.");
         }
         if (valueField.isPresent()) {
             return new TypedValue(key, new Value(part.get(valueField.get()), part.get("_" + valueField.get())));
@@ -124,7 +127,7 @@ record FhirPathPatch(Element resource) {
         }
         TypeDefinition structure = parent.structure().field(key).type().structure();
         if (structure == null || part.path("part").isEmpty()) {
-            throw PatchException.malformed("A value is missing.");
+            throw PatchException.malformed("A part is missing its value.");
         }
         Element built = Element.of(structure);
         part.path("part").forEach(inner -> add(built, inner.path("name").asText(), inner));
@@ -146,7 +149,7 @@ record FhirPathPatch(Element resource) {
                 .filter(part -> part.path("name").asText().equals(name))
                 .toList();
         if (parts.size() != 1) {
-            throw PatchException.malformed("It must have one part '" + name + "'.");
+            throw PatchException.malformed("The operation must have exactly one part named '" + name + "'.");
         }
         return parts.get(0);
     }
@@ -163,7 +166,7 @@ record FhirPathPatch(Element resource) {
     private static int position(JsonNode operation, String name, int max) {
         BigDecimal position = LosslessJson.number(value(operation, name))
                 .filter(number -> number.scale() == 0 && number.signum() >= 0)
-                .orElseThrow(() -> PatchException.malformed("'" + name + "' must be an integer from 0."));
+                .orElseThrow(() -> PatchException.malformed("'" + name + "' must be a non-negative integer."));
         if (position.compareTo(BigDecimal.valueOf(max)) > 0) {
             throw PatchException.notApplicable("'" + name + "' is beyond the end of the list.");
         }

@@ -63,7 +63,7 @@ public final class JsonEdits {
                 }
             }
         } catch (IOException invalid) {
-            throw new UncheckedIOException("what was read as JSON is JSON", invalid);
+            throw new UncheckedIOException("cannot edit the document because it is not valid JSON", invalid);
         }
         return output.finish();
     }

@@ -91,7 +91,7 @@ final class JsonPatch {
     }
 
     private static PatchException pathNotFound() {
-        return PatchException.notApplicable("The resource has nothing at this path.");
+        return PatchException.notApplicable("The path does not exist in the resource.");
     }
 
     private void add(List<String> path, JsonNode value) {
@@ -138,14 +138,16 @@ final class JsonPatch {
             throw Patch.tooDeep();
         }
         if (copied > MAX_COPIED) {
-            throw PatchException.notApplicable("A patch can copy at most " + MAX_COPIED + " bytes.");
+            throw PatchException.notApplicable(
+                    "The patch's copy operations exceed the total limit of " + MAX_COPIED + " bytes.");
         }
         return value.deepCopy();
     }
 
     private void test(List<String> path, JsonNode value) {
         if (!LosslessJson.isEquivalent(value, get(path))) {
-            throw PatchException.notApplicable("The test failed: the resource has another value at this path.");
+            throw PatchException.notApplicable(
+                    "The 'test' operation failed: the resource has a different value at this path.");
         }
     }
 }

@@ -41,11 +41,11 @@ final class LosslessJson {
     static JsonNode read(byte[] json) throws IOException {
         try (JsonParser parser = JSON.createParser(json)) {
             if (parser.nextToken() == null) {
-                throw new IOException("no value");
+                throw new IOException("the JSON document is empty");
             }
             JsonNode tree = value(parser);
             if (parser.nextToken() != null) {
-                throw new IOException("more than one value");
+                throw new IOException("the JSON document has more than one top-level value");
             }
             return tree;
         }

@@ -39,7 +39,8 @@ public final class Patch {
     }
 
     static PatchException tooDeep() {
-        return PatchException.notApplicable("The resource must be JSON that is nested at most 64 levels deep.");
+        return PatchException.notApplicable(
+                "The resource is not valid JSON, or exceeds the limit of 64 nesting levels.");
     }
 
     private static JsonNode applyOperations(JsonNode patch, JsonNode resource) {
@@ -52,7 +53,7 @@ public final class Patch {
         if (!patch.path("resourceType").asText().equals("Parameters")
                 || !(operations.isArray() || operations.isMissingNode())) {
             throw PatchException.malformed(
-                    "Send a JSON Patch, which is an array, or a FHIRPath Patch, which is a Parameters resource.");
+                    "The patch must be a JSON Patch (an array) or a FHIRPath Patch (a Parameters resource).");
         }
         forEachOperation(operations, new FhirPathPatch(Element.of((ObjectNode) resource))::apply);
         return resource;
@@ -60,7 +61,7 @@ public final class Patch {
 
     private static void forEachOperation(JsonNode operations, Consumer<JsonNode> action) {
         if (operations.size() > MAX_OPERATIONS) {
-            throw PatchException.malformed("A patch can have at most " + MAX_OPERATIONS + " operations.");
+            throw PatchException.malformed("The patch exceeds the limit of " + MAX_OPERATIONS + " operations.");
         }
         for (int index = 0; index < operations.size(); index++) {
             try {
@@ -78,7 +79,7 @@ public final class Patch {
         try {
             return read(Base64.getMimeDecoder().decode(patch.path("data").asText()));
         } catch (IllegalArgumentException invalid) {
-            throw PatchException.malformed("The data of the Binary must be a JSON Patch in base64.");
+            throw PatchException.malformed("Binary.data must contain a base64-encoded JSON Patch.");
         }
     }
 
@@ -87,7 +88,7 @@ public final class Patch {
             return LosslessJson.read(patch);
         } catch (IOException invalid) {
             throw PatchException.malformed(
-                    "The patch must be JSON, with each field once, nested at most 64 levels deep.");
+                    "The patch must be valid JSON with no duplicate fields and at most 64 nesting levels.");
         }
     }
 }

@@ -21,7 +21,7 @@ public final class PatchException extends RuntimeException {
 
     /** Returns a copy whose message names the failing operation by its zero-based index. */
     PatchException atOperation(int operation) {
-        return new PatchException(malformed, "Operation " + operation + " of the patch: " + getMessage());
+        return new PatchException(malformed, "Patch operation at index " + operation + ": " + getMessage());
     }
 
     /** Returns whether the patch is invalid regardless of the resource. */

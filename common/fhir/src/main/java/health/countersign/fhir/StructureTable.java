@@ -31,7 +31,7 @@ final class StructureTable {
     static Map<String, TypeDefinition> read(String resource) {
         try (InputStream in = StructureTable.class.getResourceAsStream(resource)) {
             if (in == null) {
-                throw new IllegalStateException(resource + " is missing");
+                throw new IllegalStateException("classpath resource " + resource + " is missing");
             }
             BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
             List<String[]> lines = reader.lines().map(line -> line.split(" ")).toList();
@@ -126,7 +126,7 @@ final class StructureTable {
         }
         TypeDefinition structure = structures.get(name);
         if (structure == null) {
-            throw new IllegalStateException("the table has no type " + name);
+            throw new IllegalStateException("unknown type in the FHIR structure table: " + name);
         }
         return new FieldDefinition.Type(null, structure);
     }

@@ -47,21 +47,21 @@ final class StructureValidationRun {
         if (structure != null) {
             checkObject(resource, structure, location);
         } else if (!resource.isObject()) {
-            report(location, "structure", "Send a resource as a JSON object.");
+            report(location, "structure", "A resource must be a JSON object.");
         } else if (resource.has("resourceType")) {
-            report(location, "value", "Send a resource type of FHIR R4 as resourceType.");
+            report(location, "value", "resourceType must be a FHIR R4 resource type.");
         } else {
-            report(location, "required", "Add resourceType.");
+            report(location, "required", "The required field resourceType is missing.");
         }
     }
 
     private void checkObject(JsonNode object, TypeDefinition structure, ElementLocation location) {
         if (!object.isObject()) {
-            report(location, "structure", "Send %s as a JSON object.".formatted(location.name()));
+            report(location, "structure", "%s must be a JSON object.".formatted(location.name()));
             return;
         }
         if (location.depth() > MAX_DEPTH) {
-            report(location, "structure", "Nest elements less deeply, at most %d levels.".formatted(MAX_DEPTH));
+            report(location, "structure", "Elements exceed the limit of %d nesting levels.".formatted(MAX_DEPTH));
             return;
         }
         long seen = 0;
@@ -73,13 +73,16 @@ final class StructureValidationRun {
             long slot = checkProperty(object, property, structure, location);
             if ((seen & slot) != 0) {
                 String element = structure.elementOf(slot);
-                report(location.child(element), "structure", "Send only one of the %s[x] fields.".formatted(element));
+                report(
+                        location.child(element),
+                        "structure",
+                        "Only one of the %s[x] fields is allowed.".formatted(element));
             }
             seen |= slot;
             empty &= property.getKey().equals("id") && structure != extensionsOfPrimitive;
         }
         if (empty) {
-            report(location, "invariant", "Leave out %s, or give it content.".formatted(location.name()));
+            report(location, "invariant", "%s is empty. Add content or omit it.".formatted(location.name()));
         } else {
             reportMissing(structure, structure.required() & ~seen, location);
         }
@@ -91,14 +94,17 @@ final class StructureValidationRun {
     private void reportMissing(TypeDefinition structure, long slots, ElementLocation location) {
         for (long left = slots; left != 0; left &= left - 1) {
             String element = structure.elementOf(left);
-            report(location.child(element), "required", "Add %s: %s needs it.".formatted(element, structure.name()));
+            report(
+                    location.child(element),
+                    "required",
+                    "The required element %s is missing from %s.".formatted(element, structure.name()));
         }
     }
 
     /** Checks the FHIR invariant ext-1. */
     private void checkExtension(JsonNode extension, boolean hasValue, ElementLocation location) {
         if (hasValue == extension.has("extension")) {
-            report(location, "invariant", "Give an extension either a value or extensions of its own.");
+            report(location, "invariant", "An extension must have either a value or nested extensions, but not both.");
         }
     }
 
@@ -115,7 +121,7 @@ final class StructureValidationRun {
         if (field.list()) {
             checkList(object, value, field, own);
         } else if (value.isArray()) {
-            report(own, "structure", "Send %s as one value, not as a list.".formatted(property.getKey()));
+            report(own, "structure", "%s must be a single value, not an array.".formatted(property.getKey()));
         } else {
             checkValue(value, field, own);
         }
@@ -127,14 +133,18 @@ final class StructureValidationRun {
         report(
                 nameable ? location.child(name) : location,
                 "structure",
-                "Remove %s: %s has no such field.".formatted(nameable ? name : "the unknown field", structure.name()));
+                "Remove %s: FHIR does not define it for %s."
+                        .formatted(nameable ? name : "the unknown field", structure.name()));
     }
 
     private void checkList(JsonNode object, JsonNode list, FieldDefinition field, ElementLocation location) {
         if (!list.isArray()) {
-            report(location, "structure", "Send %s as a list, even for one value.".formatted(location.name()));
+            report(
+                    location,
+                    "structure",
+                    "%s must be an array, even if it has only one value.".formatted(location.name()));
         } else if (list.isEmpty()) {
-            report(location, "structure", "Leave out %s instead of sending an empty list.".formatted(location.name()));
+            report(location, "structure", "Omit %s instead of sending an empty array.".formatted(location.name()));
         }
         for (int i = 0; list.isArray() && i < list.size() && !isFull(); i++) {
             JsonNode item = list.get(i);
@@ -158,7 +168,7 @@ final class StructureValidationRun {
     private void checkValue(JsonNode value, FieldDefinition field, ElementLocation location) {
         FieldDefinition.Type type = field.type();
         if (value.isNull()) {
-            report(location, "structure", "Leave out %s instead of sending null.".formatted(location.name()));
+            report(location, "structure", "Omit %s instead of sending null.".formatted(location.name()));
         } else if (type.primitive() != null) {
             checkPrimitive(value, field, location);
         } else if (type.structure() != null) {
@@ -172,7 +182,7 @@ final class StructureValidationRun {
     private void checkPrimitive(JsonNode value, FieldDefinition field, ElementLocation location) {
         if (!field.type().primitive().allows(value)) {
             String expected = field.type().primitive().expectedFormat();
-            report(location, "value", "Write %s as %s.".formatted(location.name(), expected));
+            report(location, "value", "%s must be %s.".formatted(location.name(), expected));
         } else if (field.codes() != null && !field.codes().contains(value.textValue())) {
             reportInvalidCode(field, location);
         }
@@ -195,7 +205,10 @@ final class StructureValidationRun {
 
     private void reportInvalidCode(FieldDefinition field, ElementLocation location) {
         String codes = field.codes().size() > MAX_CODES_LISTED ? "" : ": " + String.join(", ", field.codes());
-        report(location, "code-invalid", "Use a code that FHIR allows for %s%s.".formatted(location.name(), codes));
+        report(
+                location,
+                "code-invalid",
+                "Invalid code. Use one that FHIR allows for %s%s.".formatted(location.name(), codes));
     }
 
     private boolean isFull() {

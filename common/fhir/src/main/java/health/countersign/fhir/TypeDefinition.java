@@ -80,7 +80,7 @@ final class TypeDefinition {
     /** Allocates a unique slot bit for an element. */
     long newSlot(String element, boolean isRequired) {
         if (slots.size() == Long.SIZE) {
-            throw new IllegalStateException(name + " has more required elements and choices than a long has bits");
+            throw new IllegalStateException(name + " exceeds the limit of 64 required and choice elements");
         }
         long slot = 1L << slots.size();
         slots.add(element);

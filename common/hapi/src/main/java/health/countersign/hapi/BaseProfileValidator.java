@@ -83,7 +83,8 @@ public final class BaseProfileValidator {
         try {
             resource = JSON.readTree(json);
         } catch (IOException invalid) {
-            return List.of(new ValidationIssue("Resource", "structure", "Send a resource as JSON in UTF-8."));
+            return List.of(
+                    new ValidationIssue("Resource", "structure", "The resource must be valid JSON encoded in UTF-8."));
         }
         List<ValidationIssue> structure = StructureValidator.r4().check(resource);
         return structure.isEmpty() ? HapiValidator.r4().check(resource) : structure;
@@ -106,7 +107,9 @@ public final class BaseProfileValidator {
 
         private static void reject(Runnable work, ThreadPoolExecutor threads) {
             throw new RejectedExecutionException(
-                    threads.isShutdown() ? "validation has ended" : "too many resources wait for validation");
+                    threads.isShutdown()
+                            ? "the FHIR validator has been shut down"
+                            : "the FHIR validation queue is full");
         }
 
         @Override

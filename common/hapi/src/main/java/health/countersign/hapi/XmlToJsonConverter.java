@@ -72,7 +72,7 @@ public final class XmlToJsonConverter {
 
     private static final class UnknownElementException extends DataFormatException {
         UnknownElementException(String name) {
-            super(name + " is not an element of FHIR R4 here");
+            super("FHIR R4 does not allow " + name + " at this position");
         }
     }
 

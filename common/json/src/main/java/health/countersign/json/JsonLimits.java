@@ -15,7 +15,7 @@ public record JsonLimits(int bytes, int depth) {
 
     public JsonLimits {
         if (bytes < 1 || depth < 1 || depth > DEPTH) {
-            throw new IllegalArgumentException("%d bytes, %d deep".formatted(bytes, depth));
+            throw new IllegalArgumentException("invalid JSON limits: size %d bytes, depth %d".formatted(bytes, depth));
         }
     }
 

@@ -10,13 +10,13 @@ public final class MalformedJsonException extends RuntimeException {
     /** The reason why the input was rejected. */
     public enum Reason {
         TOO_LONG("the document is too large"),
-        NOT_UTF8("the bytes are not UTF-8"),
-        SYNTAX("this is not JSON"),
+        NOT_UTF8("the input is not valid UTF-8"),
+        SYNTAX("invalid JSON syntax"),
         TOO_DEEP("arrays and objects are nested too deeply"),
-        DUPLICATE_KEY("a key occurs twice in one object"),
+        DUPLICATE_KEY("an object has a duplicate key"),
         NOT_AN_INT64("a number is not a 64-bit integer"),
-        LONE_SURROGATE("a string contains half of a surrogate pair"),
-        TRAILING("there is content after the document");
+        LONE_SURROGATE("a string contains an unpaired surrogate"),
+        TRAILING("unexpected content after the JSON document");
 
         private final String description;
 

@@ -46,7 +46,8 @@ public final class AmendmentValidator {
                 next.version().equals(new ConsortiumVersion(old.version().id(), before.version() + 1))
                         && before.version() == before.all().size()
                         && next.previous().equals(Optional.of(old.hash()));
-        return unless(follows, "it does not follow version " + before.version() + " of this consortium");
+        return unless(
+                follows, "the amendment is not the successor to version " + before.version() + " of this consortium");
     }
 
     private Optional<String> checkImmutableFields() {
@@ -56,8 +57,10 @@ public final class AmendmentValidator {
                         .chain()
                         .map(LedgerChain::chain)
                         .equals(before.chain().map(LedgerChain::chain));
-        return unless(same, "the lanes, the ledger and its chain cannot be changed")
-                .or(() -> unless(amendment.forms().containsAll(before.features()), "a form cannot be switched off"));
+        return unless(same, "the number of lanes, the ledger and its chain id cannot be changed")
+                .or(() -> unless(
+                        amendment.forms().containsAll(before.features()),
+                        "an enabled protocol feature cannot be disabled"));
     }
 
     /**
@@ -75,7 +78,7 @@ public final class AmendmentValidator {
                 && (removes || sameTerms);
         return unless(
                 before.amendment().isPresent() || nothingElse,
-                "the first amendment changes nothing, except that it may remove members");
+                "the first amendment must not change members, policies or other settings, except to remove members");
     }
 
     private Optional<String> checkMembers() {
@@ -89,22 +92,23 @@ public final class AmendmentValidator {
                                 .allMatch(contact -> next.organization(contact.organization())
                                         .filter(this::hasNewKeys)
                                         .isPresent()),
-                        "it has the address of somebody who neither joins nor gets new keys"));
+                        "the amendment has a service address for an organization that is neither joining"
+                                + " nor rotating its keys"));
     }
 
     private Optional<String> checkMember(Organization member, Set<PublicKey> used) {
         Optional<Organization> earlier = old.organization(member.id());
         if (earlier.isEmpty() && before.currentOrFormerMember(member.id()).isPresent()) {
-            return Optional.of("%s was a member before: who joins again needs another id".formatted(member.id()));
+            return Optional.of("%s is a former member and must use a new id to rejoin".formatted(member.id()));
         }
         List<PublicKey> oldKeys = earlier.map(AmendmentValidator::keys).orElse(List.of());
         List<PublicKey> newKeys = keys(member);
         boolean fresh = IntStream.range(0, newKeys.size())
                 .allMatch(use -> oldKeys.indexOf(newKeys.get(use)) == use || !used.contains(newKeys.get(use)));
-        return unless(fresh, "a new key of %s was used before".formatted(member.id()))
+        return unless(fresh, "a new key of %s has already been used in this consortium".formatted(member.id()))
                 .or(() -> unless(
                         !hasNewKeys(member) || PublicKeys.areValid(member.keys()),
-                        "a key of %s is invalid".formatted(member.id())));
+                        "a public key of %s is invalid".formatted(member.id())));
     }
 
     private boolean hasNewKeys(Organization member) {
@@ -120,8 +124,9 @@ public final class AmendmentValidator {
         boolean validators = amendment.chain().stream()
                 .flatMap(chain -> chain.validators().stream())
                 .allMatch(validator -> PublicKeys.isValid(validator.key()));
-        return unless(validators, "a validator's key is invalid")
-                .or(() -> unless(amendment.signedBytes().length <= MAX_BYTES, "it is larger than 160 KiB"));
+        return unless(validators, "the public key of a ledger validator is invalid")
+                .or(() -> unless(
+                        amendment.signedBytes().length <= MAX_BYTES, "the amendment exceeds the limit of 160 KiB"));
     }
 
     private static List<PublicKey> keys(Organization member) {

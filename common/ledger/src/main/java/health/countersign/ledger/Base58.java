@@ -34,13 +34,13 @@ public final class Base58 {
      */
     public static byte[] decode(String text) {
         if (text.length() > MAX_LENGTH) {
-            throw new IllegalArgumentException("too long for base 58");
+            throw new IllegalArgumentException("the Base58 string is too long");
         }
         BigInteger value = BigInteger.ZERO;
         for (int i = 0; i < text.length(); i++) {
             int digit = ALPHABET.indexOf(text.charAt(i));
             if (digit < 0) {
-                throw new IllegalArgumentException("not base 58");
+                throw new IllegalArgumentException("the string contains a character that is not valid in Base58");
             }
             value = value.multiply(BASE).add(BigInteger.valueOf(digit));
         }
@@ -67,7 +67,7 @@ public final class Base58 {
     private static byte[] key(String text) {
         byte[] key = decode(text);
         if (key.length != 32 || !encode(key).equals(text)) {
-            throw new IllegalArgumentException("not a public key in base 58");
+            throw new IllegalArgumentException("expected a 32-byte public key in Base58");
         }
         return key;
     }

@@ -94,13 +94,13 @@ public final class BigchainDbLedger implements Ledger {
                 | InvalidTransactionException
                 | ClassCastException
                 | NullPointerException unparsable) {
-            throw new LedgerUnavailable("cannot understand a node's response to GET %s".formatted(path), unparsable);
+            throw new LedgerUnavailable("cannot parse a ledger node's response to GET %s".formatted(path), unparsable);
         }
     }
 
     private static Transaction requireRequested(Transaction returned, Predicate<Transaction> isRequested) {
         if (!isRequested.test(returned)) {
-            throw new LedgerUnavailable("a node returned a different transaction than requested", null);
+            throw new LedgerUnavailable("a ledger node returned a different transaction than the one requested", null);
         }
         return returned;
     }

@@ -19,7 +19,8 @@ public record BigchainDbSettings(List<Node> nodes, Duration timeout) {
     public BigchainDbSettings {
         nodes = List.copyOf(nodes);
         if (nodes.isEmpty() || timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException("a ledger has a node, and its timeout is positive");
+            throw new IllegalArgumentException(
+                    "the ledger settings must have at least one node and a positive timeout");
         }
     }
 
@@ -38,7 +39,8 @@ public record BigchainDbSettings(List<Node> nodes, Duration timeout) {
 
         public Node {
             if (api.getHost() == null || stream.getHost() == null) {
-                throw new IllegalArgumentException("a node has an address for its API and one for its stream");
+                throw new IllegalArgumentException(
+                        "a ledger node's API URL and event stream URL must both include a host");
             }
             if (stream.getPath().length() <= 1) {
                 stream = stream.resolve(STREAM);

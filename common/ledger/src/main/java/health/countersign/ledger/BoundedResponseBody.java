@@ -53,7 +53,7 @@ public final class BoundedResponseBody implements BodyStream<Buffer> {
     @Override
     public Future<Void> end() {
         if (limitExceeded) {
-            result.tryFail("a node's answer is longer than %d bytes or took too long".formatted(maxBytes));
+            result.tryFail("a ledger node's response exceeded the limit of %d bytes or timed out".formatted(maxBytes));
         } else {
             result.tryComplete(received);
         }

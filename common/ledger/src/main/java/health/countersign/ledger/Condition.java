@@ -35,7 +35,8 @@ public sealed interface Condition {
         public Threshold {
             of = List.copyOf(of);
             if (threshold < 1 || threshold > of.size()) {
-                throw new IllegalArgumentException("%d of %d".formatted(threshold, of.size()));
+                throw new IllegalArgumentException("threshold %d must be between 1 and the number of subconditions (%d)"
+                        .formatted(threshold, of.size()));
             }
         }
 

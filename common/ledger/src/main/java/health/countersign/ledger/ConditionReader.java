@@ -14,7 +14,7 @@ final class ConditionReader {
 
     Condition read(Object details, int depth) {
         if (!(details instanceof Map<?, ?> map)) {
-            throw new IllegalArgumentException("condition details are an object");
+            throw new IllegalArgumentException("condition details must be a JSON object");
         }
         if (Condition.ED25519.equals(map.get("type")) && map.keySet().equals(KEY_FIELDS)) {
             return key(map.get("public_key"));
@@ -22,29 +22,34 @@ final class ConditionReader {
         if (Condition.THRESHOLD.equals(map.get("type")) && map.keySet().equals(THRESHOLD_FIELDS)) {
             return threshold(map, depth + 1);
         }
-        throw new IllegalArgumentException("condition details of another type");
+        throw new IllegalArgumentException(
+                "condition details have an unsupported type or do not have the fields of their type");
     }
 
     private Condition key(Object publicKey) {
         leaves++;
         if (leaves > Condition.MAX_LEAVES) {
-            throw new IllegalArgumentException("more than %d keys".formatted(Condition.MAX_LEAVES));
+            throw new IllegalArgumentException(
+                    "the condition exceeds the limit of %d keys".formatted(Condition.MAX_LEAVES));
         }
         if (!(publicKey instanceof String text)) {
-            throw new IllegalArgumentException("a public key is a string");
+            throw new IllegalArgumentException("'public_key' in a condition must be a string");
         }
         return new Condition.Key(text);
     }
 
     private Condition threshold(Map<?, ?> map, int depth) {
         if (depth > Condition.MAX_DEPTH) {
-            throw new IllegalArgumentException("thresholds deeper than %d".formatted(Condition.MAX_DEPTH));
+            throw new IllegalArgumentException(
+                    "the condition has thresholds nested more than %d levels deep".formatted(Condition.MAX_DEPTH));
         }
         if (!(map.get("threshold") instanceof Long needed) || !(map.get("subconditions") instanceof List<?> subs)) {
-            throw new IllegalArgumentException("a threshold needs a number and subconditions");
+            throw new IllegalArgumentException(
+                    "a threshold condition must have an integer 'threshold' and a 'subconditions' array");
         }
         if (needed < 1 || needed > subs.size()) {
-            throw new IllegalArgumentException("%d of %d".formatted(needed, subs.size()));
+            throw new IllegalArgumentException("threshold %d must be between 1 and the number of subconditions (%d)"
+                    .formatted(needed, subs.size()));
         }
         List<Condition> of = new ArrayList<>(subs.size());
         for (Object sub : subs) {

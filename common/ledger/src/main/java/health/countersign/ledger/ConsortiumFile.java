@@ -52,17 +52,20 @@ public final class ConsortiumFile {
         for (Organization organization : consortium.document().organizations()) {
             if (!PublicKeys.areValid(organization.keys())) {
                 throw new MalformedException(
-                        "/document/organizations", "a key of " + organization.id() + " is invalid");
+                        "/document/organizations", "a public key of " + organization.id() + " is invalid");
             }
         }
         consortium.chain().stream()
                 .flatMap(chain -> chain.validators().stream())
                 .filter(validator -> !PublicKeys.isValid(validator.key()))
                 .forEach(validator -> {
-                    throw new MalformedException("/ledger/validators", "a validator's key is invalid");
+                    throw new MalformedException(
+                            "/ledger/validators", "the public key of a ledger validator is invalid");
                 });
         if (!consortium.signedByAll(verifier)) {
-            throw new MalformedException("/signatures", "not every member signed document and lanes");
+            throw new MalformedException(
+                    "/signatures",
+                    "a member's signature on the consortium document or its lanes is missing or invalid");
         }
         return consortium;
     }

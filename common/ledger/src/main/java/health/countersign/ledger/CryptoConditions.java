@@ -61,11 +61,11 @@ final class CryptoConditions {
         try {
             Fulfillment fulfillment = DerReader.read(der);
             if (!Arrays.equals(encode(fulfillment), der)) {
-                throw new MalformedFulfillmentException("the fulfillment's DER is not canonical");
+                throw new MalformedFulfillmentException("the fulfillment's DER encoding is not canonical");
             }
             return fulfillment;
         } catch (IllegalArgumentException invalid) {
-            throw new MalformedFulfillmentException("the fulfillment's DER does not decode");
+            throw new MalformedFulfillmentException("cannot decode the fulfillment's DER encoding");
         }
     }
 
@@ -78,19 +78,19 @@ final class CryptoConditions {
     private static byte[] decode(String text) {
         if (text.length() > MAX_TEXT_LENGTH) {
             throw new MalformedFulfillmentException(
-                    "a fulfillment of more than %d bytes".formatted(Fulfillment.MAX_BYTES));
+                    "the fulfillment exceeds the limit of %d bytes".formatted(Fulfillment.MAX_BYTES));
         }
         byte[] der;
         try {
             der = Base64.getUrlDecoder().decode(text);
         } catch (IllegalArgumentException notBase64) {
-            throw new MalformedFulfillmentException("the fulfillment is not base64url");
+            throw new MalformedFulfillmentException("the fulfillment is not valid base64url");
         }
         if (der.length > 0 && der[0] == 0) {
-            throw new MalformedFulfillmentException("the fulfillment is not DER", true);
+            throw new MalformedFulfillmentException("the fulfillment is not valid DER", true);
         }
         if (!Base64.getUrlEncoder().withoutPadding().encodeToString(der).equals(text)) {
-            throw new MalformedFulfillmentException("the fulfillment's base64url is not canonical");
+            throw new MalformedFulfillmentException("the fulfillment's base64url encoding is not canonical");
         }
         return der;
     }

@@ -38,7 +38,7 @@ final class DerReader {
     static Fulfillment read(byte[] der) {
         if (der.length > Fulfillment.MAX_BYTES) {
             throw new MalformedFulfillmentException(
-                    "a fulfillment of more than %d bytes".formatted(Fulfillment.MAX_BYTES));
+                    "the fulfillment exceeds the limit of %d bytes".formatted(Fulfillment.MAX_BYTES));
         }
         DerReader reader = new DerReader(der);
         Fulfillment fulfillment = reader.fulfillment(der.length, 0);
@@ -49,7 +49,7 @@ final class DerReader {
     private Fulfillment fulfillment(int limit, int depth) {
         int tag = tag(limit);
         int end = length(limit);
-        require(tag == KEY || tag == THRESHOLD, "a fulfillment of another type");
+        require(tag == KEY || tag == THRESHOLD, "the fulfillment has an unsupported type");
         Fulfillment fulfillment = tag == KEY ? signed(end) : threshold(end, depth + 1);
         requireEnd(end);
         return fulfillment;
@@ -61,7 +61,9 @@ final class DerReader {
     }
 
     private Fulfillment threshold(int end, int depth) {
-        require(depth <= Condition.MAX_DEPTH, "thresholds deeper than " + Condition.MAX_DEPTH);
+        require(
+                depth <= Condition.MAX_DEPTH,
+                "the fulfillment has thresholds nested more than " + Condition.MAX_DEPTH + " levels deep");
         List<Fulfillment> fulfilled = new ArrayList<>();
         for (int until = open(FIRST_SET, end); at < until; ) {
             fulfilled.add(fulfillment(until, depth));
@@ -80,16 +82,18 @@ final class DerReader {
         String hash = HexFormat.of().formatHex(octets(FIRST, end, 32));
         byte[] cost = value(SECOND, end);
         if (tag == KEY) {
-            require(Arrays.equals(cost, KEY_COST), "a key of another cost");
+            require(Arrays.equals(cost, KEY_COST), "an Ed25519 condition in the fulfillment has an incorrect cost");
         } else if (tag == THRESHOLD) {
             boolean shortest = cost.length > 0
                     && cost.length <= MAX_COST
                     && cost[0] >= 0
                     && (cost.length == 1 || cost[0] != 0 || cost[1] < 0);
-            require(shortest, "a cost that is not a short positive number");
-            require(Arrays.equals(value(THIRD, end), ED25519_ONLY), "a condition over other types than keys");
+            require(shortest, "the cost of a threshold condition must be a minimally encoded positive 64-bit integer");
+            require(
+                    Arrays.equals(value(THIRD, end), ED25519_ONLY),
+                    "a threshold condition in the fulfillment has subtypes other than Ed25519");
         } else {
-            throw new MalformedFulfillmentException("a condition of another type");
+            throw new MalformedFulfillmentException("a condition in the fulfillment has an unsupported type");
         }
         requireEnd(end);
         return new Fingerprint(tag == THRESHOLD, hash, new BigInteger(cost).longValueExact());
@@ -97,17 +101,20 @@ final class DerReader {
 
     private void countLeaf() {
         leaves++;
-        require(leaves <= Condition.MAX_LEAVES, "more than " + Condition.MAX_LEAVES + " leaves");
+        require(
+                leaves <= Condition.MAX_LEAVES,
+                "the fulfillment exceeds the limit of " + Condition.MAX_LEAVES
+                        + " signatures and unfulfilled conditions");
     }
 
     private int open(int tag, int limit) {
-        require(tag(limit) == tag, "another tag than expected");
+        require(tag(limit) == tag, "unexpected DER tag in the fulfillment");
         return length(limit);
     }
 
     private byte[] octets(int tag, int limit, int length) {
         byte[] value = value(tag, limit);
-        require(value.length == length, "a value of another length than " + length);
+        require(value.length == length, "expected a DER value of " + length + " bytes in the fulfillment");
         return value;
     }
 
@@ -119,7 +126,7 @@ final class DerReader {
     }
 
     private int tag(int limit) {
-        require(at < limit, "the bytes end too early");
+        require(at < limit, "the fulfillment's DER encoding is truncated");
         return der[at++] & 0xFF;
     }
 
@@ -129,19 +136,19 @@ final class DerReader {
         int length = first;
         if (first >= 0x80) {
             int octets = first & 0x7F;
-            require(octets == 1 || octets == 2, "a length of another form");
+            require(octets == 1 || octets == 2, "unsupported DER length encoding in the fulfillment");
             length = 0;
             for (int i = 0; i < octets; i++) {
                 length = length << 8 | tag(limit);
             }
-            require(length >= (octets == 1 ? 0x80 : 0x100), "a length longer than needed");
+            require(length >= (octets == 1 ? 0x80 : 0x100), "a DER length in the fulfillment is not minimally encoded");
         }
-        require(length <= limit - at, "the bytes end too early");
+        require(length <= limit - at, "the fulfillment's DER encoding is truncated");
         return at + length;
     }
 
     private void requireEnd(int end) {
-        require(at == end, "bytes that belong to nothing");
+        require(at == end, "unexpected trailing bytes in the fulfillment");
     }
 
     private static void require(boolean holds, String message) {

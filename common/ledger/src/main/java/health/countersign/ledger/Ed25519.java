@@ -70,7 +70,7 @@ public final class Ed25519 implements SignatureVerifier {
     /** Derives the signing key from a 32-byte seed. */
     public SigningKey signingKey(byte[] seed) {
         if (seed.length != SEED_BYTES) {
-            throw new IllegalArgumentException("an Ed25519 seed has 32 bytes");
+            throw new IllegalArgumentException("an Ed25519 seed must be 32 bytes long");
         }
         byte[] publicKey = new byte[SEED_BYTES];
         org.bouncycastle.math.ec.rfc8032.Ed25519.generatePublicKey(seed, 0, publicKey, 0);
@@ -118,7 +118,7 @@ public final class Ed25519 implements SignatureVerifier {
         try {
             return keyFactory().generatePublic(new X509EncodedKeySpec(concat(X509_PREFIX, key.bytes())));
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("a validated key was not decoded", impossible);
+            throw new IllegalStateException("cannot decode a validated Ed25519 public key", impossible);
         }
     }
 
@@ -127,7 +127,7 @@ public final class Ed25519 implements SignatureVerifier {
         try {
             return keyFactory().generatePrivate(new PKCS8EncodedKeySpec(encoded));
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("a seed was not taken", impossible);
+            throw new IllegalStateException("cannot create an Ed25519 private key from the seed", impossible);
         } finally {
             Arrays.fill(encoded, (byte) 0);
         }

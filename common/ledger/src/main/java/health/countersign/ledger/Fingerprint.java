@@ -16,7 +16,7 @@ public record Fingerprint(boolean threshold, String hash, long cost) {
 
     public Fingerprint {
         if (hash.length() != 64 || cost < KEY_COST || (!threshold && cost != KEY_COST)) {
-            throw new IllegalArgumentException("not a condition's fingerprint");
+            throw new IllegalArgumentException("the condition fingerprint has an invalid hash or cost");
         }
     }
 

@@ -66,14 +66,17 @@ final class ForbiddenKeys {
     private static void checkKey(String key) {
         if (key.startsWith("$") || key.indexOf('.') >= 0 || key.indexOf('\0') >= 0) {
             throw new InvalidTransactionException(
-                    BigchainDbError.VALIDATION, "a key begins with \"$\", or holds \".\" or a null character");
+                    BigchainDbError.VALIDATION,
+                    "keys in asset data and metadata must not start with \"$\" or contain \".\" or"
+                            + " a null character");
         }
     }
 
     private static void checkLanguage(Object value) {
         if (!(value instanceof String text && LANGUAGES.contains(text))) {
             throw new InvalidTransactionException(
-                    BigchainDbError.VALIDATION, "a language that the ledger does not know");
+                    BigchainDbError.VALIDATION,
+                    "the asset data or metadata specifies a language that the ledger does not support");
         }
     }
 }

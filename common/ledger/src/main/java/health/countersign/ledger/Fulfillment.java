@@ -20,7 +20,7 @@ public sealed interface Fulfillment {
             fulfilled = List.copyOf(fulfilled);
             others = List.copyOf(others);
             if (fulfilled.isEmpty()) {
-                throw new IllegalArgumentException("a threshold is fulfilled by one at least");
+                throw new IllegalArgumentException("a threshold fulfillment must contain at least one subfulfillment");
             }
         }
     }

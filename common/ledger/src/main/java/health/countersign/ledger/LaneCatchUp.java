@@ -60,7 +60,7 @@ final class LaneCatchUp {
 
     void close() {
         closed = true;
-        caughtUp.tryFail("the lane is no longer followed");
+        caughtUp.tryFail("stopped following the lane before catching up");
     }
 
     /**
@@ -115,7 +115,7 @@ final class LaneCatchUp {
         long pause = Math.min(MIN_PAUSE << Math.min(failures, 6), MAX_PAUSE);
         failures++;
         if (cause instanceof UnsupportedTransactionException unsupported && unsupported.isEarly()) {
-            LOG.debug("Lane {} waits for an epoch of lane 0", lane.id());
+            LOG.debug("Lane {} is waiting for lane 0 to enter a new epoch", lane.id());
         } else {
             LOG.warn("Failed to read lane {}; retrying in {} ms: {}", lane.id(), pause, cause.toString());
         }
@@ -176,11 +176,12 @@ final class LaneCatchUp {
             return Future.succeededFuture(false);
         }
         if (first.parent().isEmpty()) {
-            return Future.failedFuture(new LedgerUnavailable("the node lags behind another node", null));
+            return Future.failedFuture(new LedgerUnavailable("the ledger node is lagging behind another node", null));
         }
         return onContext(ledger.find(first.parent().get().transactionId())).compose(parent -> {
             if (parent.isEmpty()) {
-                return Future.failedFuture(new LedgerUnavailable("the node lacks a transaction of the lane", null));
+                return Future.failedFuture(
+                        new LedgerUnavailable("the ledger node is missing one of the lane's transactions", null));
             }
             links.push(parent.get());
             return collectAncestors(links);
@@ -241,7 +242,8 @@ final class LaneCatchUp {
     private Future<Long> height(String id) {
         return ledger.heights(id)
                 .compose(heights -> heights.isEmpty()
-                        ? Future.failedFuture(new LedgerUnavailable("the node has no block for a transaction", null))
+                        ? Future.failedFuture(new LedgerUnavailable(
+                                "the ledger node returned no block for one of the lane's transactions", null))
                         : Future.succeededFuture(heights.get(0)));
     }
 

@@ -54,9 +54,9 @@ public final class LaneSpendingCondition {
                 || all.size() > Condition.MAX_LEAVES
                 || new HashSet<>(all).size() != all.size()) {
             throw new IllegalArgumentException(
-                    "a seal policy is at most two lists deep, over at most %d organizations, "
+                    "a seal policy must nest lists at most two levels deep, cover at most %d organizations, "
                                     .formatted(Condition.MAX_LEAVES / 2)
-                            + "and names each once");
+                            + "and name each organization only once");
         }
     }
 

@@ -56,7 +56,7 @@ public final class LaneTransactions {
      */
     public TransactionBody genesis(int lane) {
         if (lane < 0 || lane >= document.lanes()) {
-            throw new IllegalArgumentException("lane " + lane);
+            throw new IllegalArgumentException("lane " + lane + " is out of range");
         }
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("v", 1L);
@@ -131,9 +131,10 @@ public final class LaneTransactions {
         } catch (MalformedJsonException notJson) {
             throw new MalformedException("", notJson.reason().description());
         } catch (IllegalArgumentException notABatch) {
-            throw new MalformedException("/metadata", "this is no batch");
+            throw new MalformedException("/metadata", "the transaction's metadata is not a valid batch");
         }
-        throw new MalformedException("", "the transaction is not the one that its batch makes on this lane");
+        throw new MalformedException(
+                "", "the draft does not match the transaction rebuilt from its batch for this lane");
     }
 
     /** Parses a draft like {@link #read(String, String)}, taking the lane id from the consortium's annex. */

@@ -70,7 +70,7 @@ final class LedgerStream {
         try {
             tree = StrictJson.read(message.getBytes(StandardCharsets.UTF_8), LIMITS);
         } catch (MalformedJsonException notJson) {
-            LOG.debug("Ignored a message of the ledger's event stream that is not JSON", notJson);
+            LOG.debug("Ignored a message from the ledger's event stream because it is not valid JSON", notJson);
         }
         if (tree instanceof Map<?, ?> map
                 && map.get("height") instanceof Long height
@@ -78,7 +78,7 @@ final class LedgerStream {
                 && map.get("transaction_id") instanceof String transactionId) {
             onCommitted.accept(new Committed(height, assetId, transactionId));
         } else {
-            LOG.warn("Ignored an unexpected message of the ledger's event stream");
+            LOG.warn("Ignored an unexpected message from the ledger's event stream");
         }
     }
 

@@ -31,7 +31,7 @@ final class NodeErrorParser {
 
     static LedgerException read(String body) {
         String error = error(message(body));
-        String description = "a node answered 400 (%s)".formatted(error);
+        String description = "a ledger node responded with HTTP status 400 (%s)".formatted(error);
         return PERMANENT.contains(error) ? new LedgerRefused(error, description) : new LedgerUnknown(description, null);
     }
 
@@ -40,7 +40,7 @@ final class NodeErrorParser {
             return BigchainDbError.SCHEMA.wireName();
         }
         Matcher matcher = CLASS.matcher(message);
-        return matcher.find() ? matcher.group(1) : "another reason";
+        return matcher.find() ? matcher.group(1) : "unrecognized error";
     }
 
     private static String message(String body) {

@@ -17,7 +17,7 @@ public record Output(long amount, List<String> publicKeys, Condition condition, 
     public Output {
         publicKeys = List.copyOf(publicKeys);
         if (amount < 1 || amount > MAX_AMOUNT) {
-            throw new IllegalArgumentException("amount " + amount);
+            throw new IllegalArgumentException("output amount " + amount + " is out of range");
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.Map;
 public record OutputReference(String transactionId, long outputIndex) {
     public OutputReference {
         if (outputIndex < 0) {
-            throw new IllegalArgumentException("output " + outputIndex);
+            throw new IllegalArgumentException("output index " + outputIndex + " must not be negative");
         }
     }
 

@@ -88,7 +88,8 @@ public final class TransactionBody {
     public Transaction withFulfillments(List<Fulfillment> fulfillments) {
         if (fulfillments.size() != inputs.size()) {
             throw new IllegalArgumentException(
-                    "%d fulfillments for %d inputs".formatted(fulfillments.size(), inputs.size()));
+                    "expected one fulfillment per input, but found %d fulfillments for %d inputs"
+                            .formatted(fulfillments.size(), inputs.size()));
         }
         List<Object> signed = new ArrayList<>();
         for (int i = 0; i < inputs.size(); i++) {

@@ -22,13 +22,14 @@ record TransactionReader(Object tree) {
 
     Transaction read() {
         if (!(tree instanceof Map<?, ?> map)) {
-            throw new InvalidTransactionException(BigchainDbError.SCHEMA, "a transaction is an object");
+            throw new InvalidTransactionException(BigchainDbError.SCHEMA, "a transaction must be a JSON object");
         }
         requireHex(map.get("id"));
         if (!CanonicalTransactionBytes.hasTransactionFields(map)) {
             checkIdWithUnexpectedFields(map);
             TransactionSchema.check(map);
-            throw new IllegalStateException("the schema takes another set of fields than we do");
+            throw new IllegalStateException(
+                    "the schema check accepted a set of fields that the transaction reader does not support");
         }
         CanonicalTransactionBytes parts = CanonicalTransactionBytes.of(map);
         byte[] inputs = CanonicalTransactionBytes.canonical(map.get("inputs"));
@@ -66,7 +67,8 @@ record TransactionReader(Object tree) {
     private static void requireLength(int length) {
         if (length > MAX_BYTES) {
             throw new InvalidTransactionException(
-                    BigchainDbError.VALIDATION, "%d bytes are more than %d".formatted(length, MAX_BYTES));
+                    BigchainDbError.VALIDATION,
+                    "the transaction size of %d bytes exceeds the limit of %d bytes".formatted(length, MAX_BYTES));
         }
     }
 
@@ -101,7 +103,7 @@ record TransactionReader(Object tree) {
     private static Fulfillment fulfillment(Object fulfillment) {
         if (!(fulfillment instanceof String text)) {
             throw new InvalidTransactionException(
-                    BigchainDbError.INVALID_SIGNATURE, "a fulfillment that is not signed");
+                    BigchainDbError.INVALID_SIGNATURE, "an input's fulfillment is not signed");
         }
         try {
             return Fulfillment.of(text);
@@ -136,7 +138,7 @@ record TransactionReader(Object tree) {
         }
         if (amount < 1 || amount > Output.MAX_AMOUNT) {
             throw new InvalidTransactionException(
-                    BigchainDbError.AMOUNT, "an amount is 1 to %d".formatted(Output.MAX_AMOUNT));
+                    BigchainDbError.AMOUNT, "an output amount must be between 1 and %d".formatted(Output.MAX_AMOUNT));
         }
         return amount;
     }

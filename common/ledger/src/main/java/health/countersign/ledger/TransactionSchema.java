@@ -25,17 +25,25 @@ final class TransactionSchema {
     static void check(Map<?, ?> tx) {
         fields(tx, "", FIELDS);
         string(tx.get("id"), "/id", HEX_DIGEST);
-        require("2.0".equals(tx.get("version")), "/version", "is not 2.0");
+        require("2.0".equals(tx.get("version")), "/version", "must be 2.0");
         boolean create = Operation.CREATE.name().equals(tx.get("operation"));
-        require(create || Operation.TRANSFER.name().equals(tx.get("operation")), "/operation", "is not known");
+        require(
+                create || Operation.TRANSFER.name().equals(tx.get("operation")),
+                "/operation",
+                "must be CREATE or TRANSFER");
         asset(tx.get("asset"), create);
         metadata(tx.get("metadata"));
         List<?> inputs = list(tx.get("inputs"), "/inputs", TransactionSchema::input);
-        require(!inputs.isEmpty(), "/inputs", "is empty");
-        require(!create || inputs.size() == 1, "/inputs", "of a CREATE is one");
+        require(!inputs.isEmpty(), "/inputs", "must not be empty");
+        require(!create || inputs.size() == 1, "/inputs", "must have exactly one element in a CREATE transaction");
         for (Object input : inputs) {
             boolean spends = ((Map<?, ?>) input).get("fulfills") != null;
-            require(spends != create, "/inputs", create ? "of a CREATE spends nothing" : "of a TRANSFER spends");
+            require(
+                    spends != create,
+                    "/inputs",
+                    create
+                            ? "must not spend an output in a CREATE transaction"
+                            : "must each spend an output in a TRANSFER transaction");
         }
         list(tx.get("outputs"), "/outputs", TransactionSchema::output);
     }
@@ -44,7 +52,10 @@ final class TransactionSchema {
         Map<?, ?> map = object(asset, "/asset");
         if (create) {
             fields(map, "/asset", Set.of("data"));
-            require(map.get("data") == null || map.get("data") instanceof Map, "/asset/data", "is not an object");
+            require(
+                    map.get("data") == null || map.get("data") instanceof Map,
+                    "/asset/data",
+                    "must be null or an object");
         } else {
             fields(map, "/asset", Set.of("id"));
             string(map.get("id"), "/asset/id", HEX_DIGEST);
@@ -53,7 +64,7 @@ final class TransactionSchema {
 
     private static void metadata(Object metadata) {
         boolean fits = metadata == null || (metadata instanceof Map<?, ?> map && !map.isEmpty());
-        require(fits, "/metadata", "is neither null nor an object with a key");
+        require(fits, "/metadata", "must be null or a non-empty object");
     }
 
     private static void input(Object input, String pointer) {
@@ -69,7 +80,7 @@ final class TransactionSchema {
             Map<?, ?> fulfills = object(map.get("fulfills"), pointer + "/fulfills");
             fields(fulfills, pointer + "/fulfills", Set.of("output_index", "transaction_id"));
             boolean index = fulfills.get("output_index") instanceof Long i && i >= 0;
-            require(index, pointer + "/fulfills/output_index", "is not an index");
+            require(index, pointer + "/fulfills/output_index", "must be a non-negative integer");
             string(fulfills.get("transaction_id"), pointer + "/fulfills/transaction_id", HEX_DIGEST);
         }
     }
@@ -92,9 +103,12 @@ final class TransactionSchema {
             string(map.get("public_key"), pointer + "/public_key", BASE58);
         } else {
             fields(map, pointer, Set.of("type", "threshold", "subconditions"));
-            require(Condition.THRESHOLD.equals(map.get("type")), pointer + "/type", "is not known");
+            require(
+                    Condition.THRESHOLD.equals(map.get("type")),
+                    pointer + "/type",
+                    "is not a supported condition type");
             boolean threshold = map.get("threshold") instanceof Long t && t >= 1 && t <= 100;
-            require(threshold, pointer + "/threshold", "is not 1 to 100");
+            require(threshold, pointer + "/threshold", "must be an integer between 1 and 100");
             list(map.get("subconditions"), pointer + "/subconditions", TransactionSchema::details);
         }
     }
@@ -106,7 +120,7 @@ final class TransactionSchema {
     }
 
     private static List<?> list(Object value, String pointer, BiConsumer<Object, String> element) {
-        require(value instanceof List, pointer, "is not an array");
+        require(value instanceof List, pointer, "must be an array");
         List<?> list = (List<?>) value;
         for (int i = 0; i < list.size(); i++) {
             element.accept(list.get(i), pointer + "/" + i);
@@ -115,7 +129,7 @@ final class TransactionSchema {
     }
 
     private static Map<?, ?> object(Object value, String pointer) {
-        require(value instanceof Map, pointer, "is not an object");
+        require(value instanceof Map, pointer, "must be an object");
         return (Map<?, ?>) value;
     }
 
@@ -129,7 +143,10 @@ final class TransactionSchema {
         if (!expected.equals(map.keySet())) {
             throw invalid(
                     pointer,
-                    (map.keySet().containsAll(expected) ? "has a field beside " : "lacks a field of ") + expected);
+                    (map.keySet().containsAll(expected)
+                                    ? "has an unexpected field; the allowed fields are "
+                                    : "is missing one of the required fields ")
+                            + expected);
         }
     }
 

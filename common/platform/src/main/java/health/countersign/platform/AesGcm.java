@@ -32,7 +32,7 @@ public final class AesGcm {
             byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, nonce, context).doFinal(plain);
             return Buffer.buffer(nonce).appendBytes(encrypted).getBytes();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES-GCM", e);
+            throw new IllegalStateException("AES-GCM encryption failed unexpectedly", e);
         }
     }
 

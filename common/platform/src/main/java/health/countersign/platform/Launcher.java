@@ -84,7 +84,7 @@ public final class Launcher {
                 .onComplete(v -> stopped.countDown());
         try {
             if (!stopped.await(STOP_SECONDS, TimeUnit.SECONDS)) {
-                LOG.atError().addKeyValue("service", name).log("did not shut down in time; the process ends anyway");
+                LOG.atError().addKeyValue("service", name).log("shutdown timed out; exiting anyway");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

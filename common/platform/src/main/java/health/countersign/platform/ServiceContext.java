@@ -23,7 +23,7 @@ public record ServiceContext(InstantSource clock, MeterRegistry metrics, Health 
     public void reportAuditLogStart(boolean isNew) {
         double since = isNew ? clock.instant().getEpochSecond() : 0;
         Gauge.builder("countersign.reads.begun.seconds", () -> since)
-                .description("when a record of reads was begun by this process, or 0")
+                .description("Unix time at which this process created a new access audit log, or 0 if it did not")
                 .register(metrics);
     }
 

@@ -121,6 +121,6 @@ public final class AccessAuditor {
                 .addKeyValue("card", accessEvent.card())
                 .addKeyValue("what", accessEvent.what())
                 .addKeyValue("reason", accessEvent.reason().orElse(""))
-                .log("answered an emergency read before its record was stored");
+                .log("served an emergency read before its audit log entry was stored");
     }
 }

@@ -98,7 +98,7 @@ record AccessSummaryApi(LocalMember self, StoreExecutor store, RemoteAuditLogCli
             LOG.atWarn()
                     .addKeyValue("organization", service)
                     .addKeyValue("cause", failure.getMessage())
-                    .log("another organization did not say who read a card");
+                    .log("failed to fetch a card's access audit log from another organization");
             return Future.failedFuture(noResponse(service).exception());
         });
     }
@@ -118,8 +118,9 @@ record AccessSummaryApi(LocalMember self, StoreExecutor store, RemoteAuditLogCli
         return Problem.of(
                         502,
                         "no-answer",
-                        "Organization did not answer",
-                        "The service of %s did not say who read the card there. Try again later.".formatted(service))
+                        "Organization did not respond",
+                        "The service of %s did not return its access audit log for this card. Try again later."
+                                .formatted(service))
                 .asRetryable();
     }
 }

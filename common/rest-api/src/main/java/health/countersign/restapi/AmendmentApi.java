@@ -103,7 +103,7 @@ record AmendmentApi(
                         422,
                         "amendment-unsigned",
                         "Amendment not signed",
-                        "No member has signed the amendment with the recovery key that it has now."));
+                        "No member has signed the amendment with its current recovery key."));
     }
 
     private static boolean isEntered(Amendment amendment, Epoch latest) {
@@ -121,16 +121,16 @@ record AmendmentApi(
             throw new ProblemException(
                     409,
                     "amendment-outdated",
-                    "Amendment of another version",
-                    "The amendment does not follow version %d, which holds now. Draft it again."
+                    "Amendment based on another version",
+                    "The amendment is not based on the current consortium version, %d. Draft it again."
                             .formatted(latest.version()));
         }
         Optional<String> flaw = AmendmentValidator.findViolation(latest, amendment)
-                .or(() -> Optional.of("it names a form that this service cannot read")
+                .or(() -> Optional.of("it enables a protocol feature that this service does not support")
                         .filter(unknown -> !ProtocolFeature.supportedNames().containsAll(amendment.forms())));
         if (flaw.isPresent()) {
             throw new ProblemException(
-                    422, "amendment-flawed", "Flawed amendment", "It can never count: " + flaw.get() + ".");
+                    422, "amendment-flawed", "Invalid amendment", "The amendment is invalid: " + flaw.get() + ".");
         }
     }
 

@@ -53,7 +53,8 @@ record EmergencyApi(
         Caller caller = BearerAuthHandler.caller(context, own ? Scopes.READ : Scopes.EMERGENCY);
         CardId card = RequestParameters.card(context);
         if (!self.document().reads(caller.organization(), Section.MEDICAL)) {
-            throw Problems.forbidden("Only organizations that read the section medical open cards in an emergency.");
+            throw Problems.forbidden(
+                    "Only organizations with read access to the medical section may request emergency access.");
         }
         JsonBody.fields(context)
                 .map(fields -> new EmergencyAccess(caller.organization(), reason(fields), clock.instant()))
@@ -95,7 +96,8 @@ record EmergencyApi(
                     422,
                     "consent-not-enforced",
                     "Consents are not enforced",
-                    "Not every member reads the section consent.");
+                    "Emergency access is unavailable: Consents are enforced only if every member has"
+                            + " read access to the consent section.");
         }
         return writers;
     }
@@ -103,7 +105,8 @@ record EmergencyApi(
     private Future<JsonObject> write(CardId card, EmergencyAccess emergency) {
         return store.read(session -> new JoinedCards(session)
                         .patient(card)
-                        .orElseThrow(() -> Problems.unavailable("The Patient of this card is not here.")))
+                        .orElseThrow(() ->
+                                Problems.unavailable("This service does not have the Patient resource of this card.")))
                 .map(patient -> emergency.submission(card, patient.id()))
                 .compose(submitter::enqueue)
                 .map(outboxRecord -> EmergencyAccess.response(card, outboxRecord.change(), emergency.until()));

@@ -73,8 +73,8 @@ record EpochApi(LocalMember self, StoreExecutor store, AmendmentHandler amendmen
                 .orElseThrow(() -> new ProblemException(
                         409,
                         "draft-outdated",
-                        "Draft not known",
-                        "No such draft of an epoch waits on this lane now. Read the drafts again."));
+                        "Unknown epoch draft",
+                        "No matching epoch draft is pending on this lane. Fetch the current drafts again."));
     }
 
     private Seal verified(Session session, Seal seal) {
@@ -88,6 +88,7 @@ record EpochApi(LocalMember self, StoreExecutor store, AmendmentHandler amendmen
                         422,
                         "seal-invalid",
                         "Invalid seal",
-                        "The signature is not that of the recovery key that this organization has on the lane."));
+                        "The signature does not match the recovery key that is in effect for this"
+                                + " organization on the lane."));
     }
 }

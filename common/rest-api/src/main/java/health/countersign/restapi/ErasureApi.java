@@ -79,7 +79,7 @@ record ErasureApi(
         Section section = whole ? Section.IDENTITY : fields.value("section", Section::of);
         fields.end();
         if (!whole && section == Section.IDENTITY) {
-            throw fields.malformed("section", "'identity' is erased only with the whole card");
+            throw fields.malformed("section", "the 'identity' section can only be erased together with the whole card");
         }
         return section;
     }
@@ -138,8 +138,8 @@ record ErasureApi(
         fields.end();
         return Optional.of(day(text)
                 .filter(day -> !day.isBefore(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC)))
-                .orElseThrow(
-                        () -> fields.malformed("keepUntil", "'keepUntil' must be a coming day, such as 2036-12-31")));
+                .orElseThrow(() -> fields.malformed(
+                        "keepUntil", "'keepUntil' must be today or a future date, such as 2036-12-31")));
     }
 
     private static Optional<LocalDate> day(String text) {

@@ -87,7 +87,7 @@ record Idempotency(StoreExecutor work, InstantSource clock) {
                         409,
                         "idempotency-running",
                         "Request in progress",
-                        "The first request with this Idempotency-Key is still in progress. Repeat it later.")
+                        "The first request with this Idempotency-Key is still in progress. Try again later.")
                 .asRetryable();
     }
 

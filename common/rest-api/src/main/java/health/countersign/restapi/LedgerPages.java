@@ -24,7 +24,7 @@ record LedgerPages(Ledger ledger) {
         return fetch(ids, new ArrayList<>(), 0)
                 .recover(failure -> Future.failedFuture(
                         failure instanceof LedgerException
-                                ? Problems.unavailable("The ledger does not respond. Repeat the request later.")
+                                ? Problems.unavailable("The ledger is unavailable. Try again later.")
                                 : failure));
     }
 
@@ -45,7 +45,7 @@ record LedgerPages(Ledger ledger) {
     private Future<Transaction> find(String id) {
         return ledger.find(id)
                 .map(found -> found.orElseThrow(
-                        () -> Problems.unavailable("The ledger node is behind. Repeat the request later.")));
+                        () -> Problems.unavailable("The ledger node has not caught up yet. Try again later.")));
     }
 
     /** Returns the complete transactions as a JSON array, byte for byte. */

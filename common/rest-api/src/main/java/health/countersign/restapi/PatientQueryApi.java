@@ -65,7 +65,8 @@ final class PatientQueryApi {
         boolean own = BearerAuthHandler.caller(context).organization().equals(self.id());
         Caller caller = BearerAuthHandler.caller(context, own ? Scopes.READ : Scopes.EMERGENCY);
         if (!self.document().reads(caller.organization(), Section.MEDICAL)) {
-            throw Problems.forbidden("Only organizations that read the section medical may send patient queries.");
+            throw Problems.forbidden(
+                    "Only organizations with read access to the medical section may send patient queries.");
         }
         JsonBody.requireJson(context);
         PatientQuery query = PatientQuery.parse(JsonBody.bytes(context));
@@ -113,7 +114,8 @@ final class PatientQueryApi {
                         429,
                         "too-many-queries",
                         "Too many patient queries",
-                        "The limit for patient queries is reached. Try again in %d seconds.".formatted(seconds))
+                        "The rate limit for patient queries has been reached. Try again in %d seconds."
+                                .formatted(seconds))
                 .asRetryable();
     }
 }

@@ -32,7 +32,7 @@ record PersonSearch(PatientKey person, String query) {
     private static Optional<String> parameter(RoutingContext context, String name) {
         Optional<String> text = Optional.ofNullable(context.request().getParam(name));
         if (text.filter(value -> value.isEmpty() || value.endsWith("|")).isPresent()) {
-            throw Problems.malformed("'%s' has no value.".formatted(name));
+            throw Problems.malformed("The parameter '%s' has no value.".formatted(name));
         }
         return text;
     }

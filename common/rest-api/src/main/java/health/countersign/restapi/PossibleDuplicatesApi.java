@@ -46,11 +46,11 @@ record PossibleDuplicatesApi(LocalMember self, StoreExecutor store, Submitter su
     private void list(RoutingContext context) {
         Caller caller = BearerAuthHandler.ownCaller(context, Scopes.READ, self.id());
         if (!self.reads(Section.IDENTITY)) {
-            throw Problems.forbidden("This organization does not read the section identity.");
+            throw Problems.forbidden("This organization does not have read access to the identity section.");
         }
-        Optional<CardId> card = RequestParameters.parameter(context, "card", "the id of a card", CardId::new);
+        Optional<CardId> card = RequestParameters.parameter(context, "card", "a card id", CardId::new);
         Position from = RequestParameters.parameter(
-                        context, "after", "the value of 'next' of a previous page", Position::parse)
+                        context, "after", "the 'next' value from a previous page", Position::parse)
                 .orElse(Position.START);
         int limit = RequestParameters.limit(context);
         Optional<String> purpose = PurposeOfUse.of(context.request());

@@ -79,7 +79,9 @@ record ReadApi(
         int limit = RequestParameters.limit(context);
         Optional<String> purpose = PurposeOfUse.of(context.request());
         if (search.isPresent() && !self.reads(Section.IDENTITY)) {
-            throw Problems.forbidden("This organization does not read who the patients are.");
+            throw Problems.forbidden(
+                    "This organization cannot search for patients, because it does not have read access to"
+                            + " the identity section.");
         }
         store.read(session -> search.map(wanted -> {
                             List<CardId> found = cards.page(session, wanted.person(), after, limit);

@@ -24,9 +24,9 @@ public record ReadinessHandler(ReadModelReadiness readiness) implements Handler<
                 throw new ProblemException(
                                 503,
                                 "starting",
-                                "Records not complete yet",
-                                "This service has just started and is still reading what other organizations wrote."
-                                        + " Try again.")
+                                "Service is starting",
+                                "This service has just started and is still loading changes from other"
+                                        + " organizations. Try again later.")
                         .asRetryable();
             case BEHIND -> {
                 context.put(BEHIND, true);

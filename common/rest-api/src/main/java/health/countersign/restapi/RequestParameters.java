@@ -72,26 +72,27 @@ public final class RequestParameters {
 
     /** Returns the sequence number of the last audit log entry that the caller has seen. */
     static long afterNumber(RoutingContext context) {
-        return matching(context, "after", "the number of a read", "\\d{1,18}")
+        return matching(context, "after", "the sequence number of an audit log entry", "\\d{1,18}")
                 .map(Long::valueOf)
                 .orElse(0L);
     }
 
     /** Returns the number of audit log entries that precede those that the caller has seen. */
     static Optional<Long> earlier(RoutingContext context) {
-        return matching(context, "earlier", "a number of reads", "\\d{1,18}").map(Long::valueOf);
+        return matching(context, "earlier", "a count of audit log entries", "\\d{1,18}")
+                .map(Long::valueOf);
     }
 
     static Optional<CardId> after(RoutingContext context) {
-        return parameter(context, "after", "the id of a card", CardId::new);
+        return parameter(context, "after", "a card id", CardId::new);
     }
 
     static Optional<ChangeId> afterChange(RoutingContext context) {
-        return parameter(context, "after", "the id of a change", ChangeId::new);
+        return parameter(context, "after", "a change id", ChangeId::new);
     }
 
     static Optional<String> afterTransaction(RoutingContext context) {
-        return matching(context, "after", "the id of a transaction", "[0-9a-f]{64}");
+        return matching(context, "after", "a transaction id", "[0-9a-f]{64}");
     }
 
     static int limit(RoutingContext context) {
@@ -136,7 +137,8 @@ public final class RequestParameters {
             }
             return fields;
         } catch (IllegalArgumentException e) {
-            throw Problems.malformed("'fields' must be any of content, type, id, code, period, encounter, patient.");
+            throw Problems.malformed("'fields' must be a comma-separated list of any of:"
+                    + " content, type, id, code, period, encounter, patient.");
         }
     }
 

@@ -32,7 +32,8 @@ public final class StreamedResponse {
     public Future<Void> write(byte[] chunk) {
         if (!started) {
             if (response.headWritten()) {
-                return Future.failedFuture("the request took too long, and was answered so");
+                return Future.failedFuture(
+                        "cannot stream the response: the request timed out and an error response was already sent");
             }
             started = true;
             response.setStatusCode(head.status()).setChunked(!head.headers().containsKey("content-length"));

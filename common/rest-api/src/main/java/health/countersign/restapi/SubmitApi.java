@@ -123,7 +123,7 @@ record SubmitApi(
             SubmissionReader reader = SubmissionReader.of(body);
             return new ChangeRequest(submission.apply(reader), reader.repeat());
         } catch (IllegalArgumentException e) {
-            throw new MalformedException("", "a value is malformed");
+            throw new MalformedException("", "the request body contains a malformed value");
         }
     }
 

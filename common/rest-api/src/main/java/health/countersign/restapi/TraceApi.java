@@ -35,7 +35,8 @@ record TraceApi(LocalMember self, StoreExecutor store, ChangeTracer tracer, Acce
         Optional<String> purpose = PurposeOfUse.of(context.request());
         String text = context.pathParam("anything").strip();
         if (text.isEmpty() || text.length() > MAX_LENGTH || text.chars().anyMatch(Character::isISOControl)) {
-            throw Problems.malformed("Name a number or an id, in one line of at most " + MAX_LENGTH + " characters.");
+            throw Problems.malformed("The value to trace must be an identifier or id, on one line of at most "
+                    + MAX_LENGTH + " characters.");
         }
         store.read(session -> tracer.of(session, text))
                 .compose(traceResult -> auditor.record(

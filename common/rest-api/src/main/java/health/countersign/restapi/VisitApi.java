@@ -56,10 +56,14 @@ record VisitApi(LocalMember self, StoreExecutor store, ClaimCitations citations,
         }
         if (!self.document().reads(requester, Section.MEDICAL)
                 && !self.document().writes(requester, Section.BILLING)) {
-            throw Problems.forbidden("Only organizations that write claims or read care may look for visits.");
+            throw Problems.forbidden(
+                    "Only organizations that write claims or have read access to the medical section may"
+                            + " search for visits.");
         }
         if (!self.reads(Section.MEDICAL) && !requester.equals(self.id())) {
-            throw Problems.forbidden("This organization does not read visits. Ask one that does.");
+            throw Problems.forbidden(
+                    "This organization cannot search for visits, because it does not have read access to"
+                            + " the medical section. Send the request to an organization that does.");
         }
         return self.reads(Section.MEDICAL);
     }

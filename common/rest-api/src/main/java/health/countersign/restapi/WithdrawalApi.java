@@ -112,13 +112,15 @@ record WithdrawalApi(
                         409,
                         "already-rejected",
                         "Proposal already rejected",
-                        "The proposal was rejected before it was withdrawn. Its report says why."));
+                        "The proposal was rejected before it could be withdrawn."
+                                + " See the proposal's report for the reason."));
             case UNKNOWN ->
                 Future.failedFuture(new ProblemException(
                                 504,
                                 "timeout",
                                 "Withdrawal pending",
-                                "It is not known yet whether the withdrawal came in time. Repeat the request.")
+                                "Timed out waiting for the result of the withdrawal."
+                                        + " Repeat the request to find out whether it succeeded.")
                         .asRetryable());
         };
     }

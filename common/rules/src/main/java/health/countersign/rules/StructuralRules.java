@@ -21,21 +21,21 @@ final class StructuralRules {
         return List.of(
                 perEntry(
                         "entry-malformed",
-                        "An entry is no FHIR resource with a type and a valid id.",
+                        "The entry is not a FHIR resource with a type and a valid id.",
                         (entry, c, s) -> when(!ID.matcher(entry.id()).matches()
                                 || !entry.resource().isObject())),
                 perEntry(
                         "type-unsupported",
-                        "No section holds this FHIR type.",
+                        "This FHIR resource type is not supported in any section of a card.",
                         (entry, c, s) -> when(!SectionTable.r4().supports(entry.type()))),
                 perEntry(
                         "section-wrong",
-                        "The entry belongs to another section.",
+                        "The entry's resource type belongs in a different section of the card.",
                         (entry, change, s) -> when(SectionTable.r4().supports(entry.type())
                                 && SectionTable.r4().sectionOf(entry.type()) != change.section())),
                 perEntry(
                         "entry-twice",
-                        "The change holds two versions of one entry.",
+                        "The change contains more than one version of the same entry.",
                         (entry, change, s) -> when(change.entries().stream()
                                         .filter(other -> other.name().equals(entry.name()))
                                         .count()

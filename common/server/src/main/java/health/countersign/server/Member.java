@@ -302,11 +302,11 @@ public final class Member {
     /** Returns the reason why this service cannot sign, or empty if it can. */
     public Optional<String> signingProblem() {
         if (follower.isOutdated()) {
-            return Optional.of("a lane has a form that only a later version of this program reads");
+            return Optional.of("a lane uses a protocol feature that requires a newer version of this service");
         }
         return self.keys(self.epoch()).isPresent()
                 ? Optional.empty()
-                : Optional.of("version %d of the consortium does not name %s with keys that it has"
+                : Optional.of("consortium version %d does not list %s, or lists keys that this service does not have"
                         .formatted(self.epoch().version(), self.id()));
     }
 

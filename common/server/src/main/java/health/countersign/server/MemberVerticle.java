@@ -87,7 +87,7 @@ public final class MemberVerticle extends VerticleBase {
         if (failure instanceof IllegalStateException) {
             return Future.failedFuture(failure);
         }
-        LOG.atWarn().log("Kafka does not respond; starting with what the read model has");
+        LOG.atWarn().log("Kafka is unavailable; starting with the existing data in the read model");
         created.onFailure(v -> vertx.setTimer(RETRY_MILLIS, timer -> createTopics(lanes)));
         return Future.succeededFuture();
     }
@@ -118,7 +118,7 @@ public final class MemberVerticle extends VerticleBase {
         LOG.atInfo()
                 .addKeyValue("organization", settings.organization())
                 .addKeyValue("ed25519", ed25519.provider())
-                .log("keys are read");
+                .log("loading the organization's keys");
         LocalMember self = new LocalMember(
                 settings.organization(),
                 new KeyDirectory(settings.keys(), ed25519).ring(),
@@ -126,10 +126,10 @@ public final class MemberVerticle extends VerticleBase {
                 ed25519);
         database = Database.open(settings.store(), settings.http().timeout());
         platform.health()
-                .addRequired(STORE, "The database does not respond.", this::pingDatabase)
+                .addRequired(STORE, "The database is unavailable.", this::pingDatabase)
                 .addOptional(
                         "writes",
-                        "The database takes no changes.",
+                        "The database is not accepting writes.",
                         () -> Future.fromCompletionStage(database.checkWritable()));
         settings.store()
                 .sqlite()
@@ -143,21 +143,22 @@ public final class MemberVerticle extends VerticleBase {
         platform.health()
                 .addRequired(
                         VIEW,
-                        "The service is still reading what others wrote.",
+                        "The service is still loading changes from other organizations.",
                         () -> member.readiness().state() == ReadModelReadiness.State.FILLING
-                                ? Future.failedFuture("the read model is not complete yet")
+                                ? Future.failedFuture("the read model has not caught up yet")
                                 : Future.succeededFuture());
         ledger = new BigchainDbLedger(vertx, settings.ledger().nodes());
         String first = self.consortium().lanes().get(0);
         platform.health()
-                .addOptional("log", "Kafka does not respond, or refuses this service.", log::available)
+                .addOptional("log", "Kafka is unavailable or denies access to this service.", log::available)
                 .addOptional(
                         "ledger",
-                        "The ledger does not respond.",
+                        "The ledger is unavailable.",
                         () -> ledger.heights(first).mapEmpty())
                 .addOptional(
                         "membership",
-                        "This service cannot sign: it is no member, lacks its keys, or must be upgraded.",
+                        "This service cannot sign: its organization is not a consortium member, its keys"
+                                + " are missing, or it needs an upgrade.",
                         () -> vertx.executeBlocking(() -> member.signingProblem(), false)
                                 .compose(problem ->
                                         problem.map(Future::<Void>failedFuture).orElseGet(Future::succeededFuture)));

@@ -19,10 +19,13 @@ final class QrCodes {
     /** Returns the text of the QR code on a canvas. */
     static String decode(Locator canvas) throws IOException, ReaderException {
         String png = (String) canvas.evaluate("canvas => canvas.toDataURL().split(',')[1]");
-        BufferedImage image = ImageIO.read(new ByteArrayInputStream(Base64.getDecoder().decode(png)));
+        BufferedImage image =
+                ImageIO.read(new ByteArrayInputStream(Base64.getDecoder().decode(png)));
         int width = image.getWidth();
         int height = image.getHeight();
         var pixels = new RGBLuminanceSource(width, height, image.getRGB(0, 0, width, height, null, 0, width));
-        return new QRCodeReader().decode(new BinaryBitmap(new HybridBinarizer(pixels))).getText();
+        return new QRCodeReader()
+                .decode(new BinaryBitmap(new HybridBinarizer(pixels)))
+                .getText();
     }
 }

@@ -59,7 +59,9 @@ class ImageLibrariesIT {
                 .resolve("countersign.jar")
                 .normalize();
         libraries = program.resolveSibling("lib");
-        assertThat(libraries).as("made by 'mvn verify -am'").isDirectory();
+        assertThat(libraries)
+                .as("the lib directory, which 'mvn verify -am' creates")
+                .isDirectory();
     }
 
     @Test
@@ -73,7 +75,7 @@ class ImageLibrariesIT {
             classes(jar)
                     .filter(type -> forbidden.stream().anyMatch(type::startsWith))
                     .findFirst()
-                    .ifPresent(type -> found.add(jar.getFileName() + " has " + type));
+                    .ifPresent(type -> found.add(jar.getFileName() + " contains " + type));
         }
 
         assertThat(found).isEmpty();
@@ -81,7 +83,7 @@ class ImageLibrariesIT {
 
     @Test
     void sbomListsExactlyTheImageLibraries() throws IOException {
-        assumeFalse(program.getParent().endsWith("quick"), "the profile 'quick' makes no list");
+        assumeFalse(program.getParent().endsWith("quick"), "the 'quick' profile does not generate an SBOM");
         JsonNode bom =
                 new JsonMapper().readTree(program.resolveSibling("bom.json").toFile());
         Set<String> listed = new TreeSet<>();

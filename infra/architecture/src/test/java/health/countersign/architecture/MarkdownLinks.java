@@ -28,8 +28,10 @@ final class MarkdownLinks {
     private static final List<Extension> EXTENSIONS =
             List.of(TablesExtension.create(), HeadingAnchorExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
-    private static final HtmlRenderer RENDERER =
-            HtmlRenderer.builder().extensions(EXTENSIONS).percentEncodeUrls(true).build();
+    private static final HtmlRenderer RENDERER = HtmlRenderer.builder()
+            .extensions(EXTENSIONS)
+            .percentEncodeUrls(true)
+            .build();
     private static final Pattern LINK = Pattern.compile("<(?:a|img) [^>]*?(?:href|src)=\"([^\"]*)\"");
 
     private final Path root;
@@ -96,7 +98,9 @@ final class MarkdownLinks {
     }
 
     private static Path target(Path page, URI link) {
-        return link.getPath().isEmpty() ? page : page.resolveSibling(link.getPath()).normalize();
+        return link.getPath().isEmpty()
+                ? page
+                : page.resolveSibling(link.getPath()).normalize();
     }
 
     private static boolean isMarkdown(Path file) {

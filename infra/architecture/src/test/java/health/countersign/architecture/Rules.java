@@ -75,15 +75,18 @@ final class Rules {
 
     @ArchTest
     static final ArchRule MODULE_DEPENDENCIES = classes()
-            .should(onlyHaveDependenciesWhere(describe("the module may use the other", Rules::mayUse)))
-            .because("services meet only in the log, and one who reads a module must not have to read its users");
+            .should(onlyHaveDependenciesWhere(
+                    describe("the origin module is allowed to depend on the target module", Rules::mayUse)))
+            .because("services communicate only through the event log, and a module must be understandable"
+                    + " without reading the modules that use it");
 
     @ArchTest
     static final ArchRule PRODUCT_STANDS_ALONE = noClasses()
             .that(areOutside(LABORATORY))
             .should()
             .dependOnClassesThat(resideInAnyPackage(in(LABORATORY)))
-            .because("what organizations install must hold neither attacks nor stand-ins for a broker and a ledger");
+            .because("the product that organizations install must not contain attack code or stand-ins for"
+                    + " the broker and the ledger");
 
     @ArchTest
     static final ArchRule DOMAIN_IS_PURE = classes()
@@ -92,7 +95,8 @@ final class Rules {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage("java..", "javax.crypto..", in("domain"))
-            .because("a decision must be the same on every machine, whatever libraries run there");
+            .because("domain decisions must be identical on every machine, regardless of the libraries"
+                    + " installed there");
 
     @ArchTest
     static final ArchRule JSON_IS_SMALL = classes()
@@ -101,7 +105,7 @@ final class Rules {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage("java..", "com.fasterxml.jackson.core..", in("json"))
-            .because("strict parsing guards every endpoint, so it must be possible to read all of it");
+            .because("the strict JSON parser protects every endpoint, so it must stay small enough to review in full");
 
     @ArchTest
     static final ArchRule CLIENT_IS_LIGHT = classes()
@@ -116,77 +120,80 @@ final class Rules {
                     "io.vertx.uritemplate..",
                     "com.fasterxml.jackson..",
                     in("client"))
-            .because("partners take it into programs of their own, and with it all that it needs");
+            .because("partners embed the client in their own applications and inherit all of its dependencies");
 
     @ArchTest
     static final ArchRule NO_CYCLES = slices().matching(ROOT_PACKAGE + "(**)")
             .should()
             .beFreeOfCycles()
-            .because("packages that need each other are one package that pretends");
+            .because("packages that depend on each other are effectively one package");
 
     @ArchTest
     static final ArchRule KAFKA_CLIENT_IS_CONFINED = confinedTo(
             Set.of("platform", "validator", "embedded", "kafka", "app", "faults"),
             "org.apache.kafka.clients..",
             "io.vertx.kafka..",
-            "services see an event log, not Kafka: what a topic guarantees is written down once, in platform");
+            "services use the event log abstraction instead of Kafka, so that topic guarantees are"
+                    + " defined once, in platform");
 
     @ArchTest
     static final ArchRule STREAMS_IS_CONFINED = confinedTo(
             Set.of("validator"),
             "org.apache.kafka.streams..",
             "org.rocksdb.RocksDBConfigSetter..",
-            "only the validator needs state that is exactly as old as its input");
+            "only the validator needs state that stays exactly in sync with its input");
 
     @ArchTest
     static final ArchRule BROKER_IS_CONFINED = confinedTo(
             Set.of("embedded", "kafka"),
             "kafka..",
             "org.apache.kafka.(metadata|server|raft|storage)..",
-            "on many machines the broker is somebody else's process, so nothing may lean on having it in ours");
+            "in a distributed deployment the broker is an external process, so no code may rely on an"
+                    + " embedded broker");
 
     @ArchTest
     static final ArchRule BIGCHAINDB_IS_CONFINED = confinedTo(
             Set.of("ledger"),
             "com.bigchaindb..",
             "net.i2p.crypto..",
-            "the driver is old and lenient: it is wrapped once, strictly, and the rest knows a Ledger");
+            "the BigchainDB driver is old and lenient, so one strict adapter wraps it and all other code"
+                    + " uses Ledger");
 
     @ArchTest
     static final ArchRule JDBC_IS_CONFINED = confinedTo(
             Set.of("store", "gateway.journal"),
             "java.sql..",
             "com.zaxxer.hikari..",
-            "only what rebuilds a read model, or encrypts a journal, may touch its tables");
+            "only the code that rebuilds a read model or encrypts a journal may access the corresponding tables");
 
     @ArchTest
     static final ArchRule HAPI_IS_CONFINED = confinedTo(
             Set.of("hapi"),
             "ca.uhn..",
             "org.hl7..",
-            "it is large and slow to start: who does not ask for it must be able to run without it");
+            "HAPI is large and slow to start, so programs that do not enable it must be able to run without it");
 
     @ArchTest
     static final ArchRule ONE_CLOCK = noClasses()
             .that(areOutside("platform"))
             .and(areNotMain())
             .should()
-            .accessTargetWhere(calls("reads the clock", Rules::readsTheClock))
-            .because("only deadlines may depend on time, and a test must be able to say what time it is");
+            .accessTargetWhere(calls("the call reads the system clock", Rules::readsTheClock))
+            .because("only deadlines may depend on time, and tests must be able to control the clock");
 
     @ArchTest
     static final ArchRule ONE_ENVIRONMENT = noClasses()
             .that(areOutside("platform", "processes"))
             .and(areNotMain())
             .should()
-            .accessTargetWhere(calls("reads the environment", call -> is(call, System.class, "getenv")))
-            .because("settings are read, checked and printed in one place, all errors at once");
+            .accessTargetWhere(calls("the call reads environment variables", call -> is(call, System.class, "getenv")))
+            .because("settings are read, validated and printed in one place, which reports all errors at once");
 
     @ArchTest
     static final ArchRule NO_SLEEP = noClasses()
             .should()
             .accessTargetWhere(calls("sleeps", call -> is(call, Thread.class, "sleep")))
-            .because("who sleeps guesses; wait for the condition itself or set a timer");
+            .because("sleeping guesses at timing; wait for the actual condition or set a timer");
 
     @ArchTest
     static final ArchRule NO_BLOCKING = noClasses()
@@ -194,14 +201,15 @@ final class Rules {
             .and(areNotMain())
             .and(mustNotBlock())
             .should()
-            .accessTargetWhere(calls("waits for a future", Rules::blocks))
-            .because("a blocked event loop stops every card of an organization, not only the one that waits");
+            .accessTargetWhere(calls("the call blocks on a future", Rules::blocks))
+            .because("a blocked event loop stalls all cards of an organization, not just the card being processed");
 
     @ArchTest
     static final ArchRule NO_ABSTRACT_VERTICLE = noClasses()
             .should()
             .beAssignableTo(AbstractVerticle.class)
-            .because("VerticleBase starts with a future, AbstractVerticle with a promise that one forgets");
+            .because("VerticleBase.start returns a future, whereas AbstractVerticle.start takes a promise"
+                    + " that is easy to leave uncompleted");
 
     @ArchTest
     static final ArchRule NO_VAGUE_NAMES = noClasses()
@@ -209,7 +217,7 @@ final class Rules {
             .haveNameMatching(".*[a-z](Impl|Utils?|Helper|Manager|DTO|Dto)(\\$.*)?")
             .orShould()
             .haveNameMatching(".*[.$](Abstract[A-Z].*|Service|Handler)")
-            .because("such a name says that something is there, not what it is");
+            .because("such names do not describe what the class does");
 
     @ArchTest
     static final ArchRule NO_STANDARD_STREAMS = noClasses()
@@ -219,7 +227,7 @@ final class Rules {
             .accessField(System.class, "out")
             .orShould()
             .accessField(System.class, "err")
-            .because("what services say is structured and free of patient data; only the program talks to people");
+            .because("services must write structured logs without patient data; only the CLI prints to the console");
 
     private Rules() {}
 
@@ -282,14 +290,14 @@ final class Rules {
     }
 
     private static DescribedPredicate<JavaClass> areOutside(String... modules) {
-        return DescribedPredicate.not(resideInAnyPackage(in(modules)))
-                .as("are outside of %s", String.join(", ", modules));
+        return DescribedPredicate.not(resideInAnyPackage(in(modules))).as("are outside %s", String.join(", ", modules));
     }
 
     private static DescribedPredicate<JavaClass> areNotMain() {
         Set<String> mainSupport = Set.of(ROOT_PACKAGE + "embedded.MainSupport");
         return describe(
-                "are no main", type -> !type.getSimpleName().endsWith("Main") && !mainSupport.contains(type.getName()));
+                "are not main classes",
+                type -> !type.getSimpleName().endsWith("Main") && !mainSupport.contains(type.getName()));
     }
 
     /**

@@ -36,8 +36,9 @@ public final class BigchainDbNetwork {
     public static BigchainDbNetwork start(NetworkSettings settings, NodePrograms programs, Consumer<String> progress) {
         BigchainDbNetwork network = find(settings.directory()).orElseGet(() -> create(settings, programs));
         if (network.nodes.size() != settings.validators()) {
-            throw new IllegalArgumentException("%s holds a network of %d validators, not %d"
-                    .formatted(settings.directory(), network.nodes.size(), settings.validators()));
+            throw new IllegalArgumentException(
+                    "%s already contains a network of %d validators, but the requested number is %d"
+                            .formatted(settings.directory(), network.nodes.size(), settings.validators()));
         }
         network.start(progress);
         return network;

@@ -175,9 +175,13 @@ public final class BigchainDbNode {
      */
     public void awaitReady(Duration timeout) {
         process(TENDERMINT)
-                .await("serves its RPC", timeout, () -> ReadinessProbe.responds(rpc().resolve("/status"), "{"));
+                .await(
+                        "responds to RPC requests",
+                        timeout,
+                        () -> ReadinessProbe.responds(rpc().resolve("/status"), "{"));
         URI validators = api().resolve("/api/v1/validators");
-        process(BIGCHAINDB).await("knows its validators", timeout, () -> ReadinessProbe.responds(validators, "[{"));
+        process(BIGCHAINDB)
+                .await("has loaded its validators", timeout, () -> ReadinessProbe.responds(validators, "[{"));
     }
 
     /** Stops the processes gracefully, dependents first, and waits until they have exited. */
@@ -208,7 +212,7 @@ public final class BigchainDbNode {
 
     private ManagedProcess process(String name) {
         return ManagedProcess.find(directory, name)
-                .orElseThrow(() -> new IllegalStateException("%s does not run in %s".formatted(name, directory)));
+                .orElseThrow(() -> new IllegalStateException("%s is not running in %s".formatted(name, directory)));
     }
 
     private void end(String name) {

@@ -24,11 +24,11 @@ public record NetworkSettings(Path directory, int validators, int firstPort, Opt
             throw new IllegalArgumentException("the number of validators must be 1 or 4, not " + validators);
         }
         if (firstPort < 0 || firstPort > 65_000) {
-            throw new IllegalArgumentException("port " + firstPort);
+            throw new IllegalArgumentException("the first port must be between 0 and 65000, not " + firstPort);
         }
         if (mongoDb.filter(uri -> !uri.matches("mongodb://[^/]+")).isPresent()) {
             throw new IllegalArgumentException(
-                    "the address of MongoDB must be mongodb://HOST:PORT, without a database name");
+                    "the MongoDB URI must have the form mongodb://HOST:PORT, without a database name");
         }
     }
 

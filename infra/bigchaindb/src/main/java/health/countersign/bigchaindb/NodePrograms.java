@@ -75,11 +75,11 @@ public record NodePrograms(Path python, Path tendermint) {
         FileUtils.deleteDirectory(home.toFile()); // leftovers of an interrupted build
         Files.createDirectories(home);
         PinnedFiles.writeBuild(home);
-        progress.accept("BigchainDB 2.2.2: installing it and its libraries from PyPI, once");
+        progress.accept("BigchainDB 2.2.2: installing it and its libraries from PyPI (first run only)");
         CommandRunner.run(home, toolchain.python().toString(), "-m", "venv", "venv");
         pip(home, programs, "-r", "build.lock");
         pip(home, programs, "--no-build-isolation", "-r", "requirements.lock");
-        progress.accept("Tendermint 0.31.5: building it from Go modules, once");
+        progress.accept("Tendermint 0.31.5: building it from Go modules (first run only)");
         CommandRunner.run(
                 home.resolve("tendermint"),
                 Map.of("CGO_ENABLED", "0"),

@@ -39,7 +39,7 @@ final class PinnedFiles {
             digest.update(target.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest.digest()).substring(0, HASH_LENGTH);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("this JDK does not provide SHA-256", e);
         }
     }
 

@@ -87,7 +87,8 @@ record TendermintHome(Path directory) {
             edited.add(value == null ? line : key + " = " + value);
         }
         if (replaced != settings.size()) {
-            throw new IllegalStateException("%s lacks one of %s".formatted(file, settings.keySet()));
+            throw new IllegalStateException(
+                    "%s is missing at least one of the settings %s".formatted(file, settings.keySet()));
         }
         Uncheck.run(() -> Files.write(file, edited));
     }

@@ -43,7 +43,7 @@ public final class DirectoryLock implements AutoCloseable {
             throw new EmbeddedStartException("cannot lock " + directory + ": " + e.getMessage(), e);
         }
         throw new EmbeddedStartException(
-                directory + " is in use by another program: stop that one, or choose another directory");
+                directory + " is in use by another program; stop that program or choose another directory");
     }
 
     private static FileChannel open(Path directory) {

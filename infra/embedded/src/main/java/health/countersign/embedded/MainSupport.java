@@ -54,7 +54,7 @@ public final class MainSupport {
         try {
             running.close();
         } catch (Exception e) { // AutoCloseable declares Exception, and the JVM is exiting
-            System.err.println("did not stop cleanly: " + e);
+            System.err.println("failed to shut down cleanly: " + e);
         } finally {
             stopped.countDown();
         }

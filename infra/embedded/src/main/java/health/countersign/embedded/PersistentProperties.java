@@ -45,7 +45,8 @@ public final class PersistentProperties {
         try {
             return Integer.parseInt(value);
         } catch (NumberFormatException e) {
-            throw new EmbeddedStartException(file + ": " + name + " is not a number: " + value, e);
+            throw new EmbeddedStartException(
+                    "property " + name + " in " + file + " must be an integer, but is '" + value + "'", e);
         }
     }
 

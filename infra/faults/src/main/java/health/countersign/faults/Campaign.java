@@ -29,7 +29,7 @@ record Campaign(
         List<Long> remaining = new ArrayList<>(seeds);
         remaining.removeAll(journal.seeds());
         progress.accept(
-                "%d seeds, %d of them were run before".formatted(seeds.size(), seeds.size() - remaining.size()));
+                "%d seeds, %d of which have already been run".formatted(seeds.size(), seeds.size() - remaining.size()));
         ProgramClasses classes = new ProgramClasses();
         classes.prepare();
         List<RunResult> results = new ArrayList<>();
@@ -61,7 +61,7 @@ record Campaign(
         Consumer<String> timed = line -> progress.accept(
                 "seed %d, %d s: %s".formatted(seed, (System.nanoTime() - startNanos) / 1_000_000_000, line));
         RunResult result = new FaultRun(system, seed, settings, timed).run(directory.resolve("evidence-" + seed));
-        progress.accept("seed %d: %d faults, %d changes judged, %d acknowledged, %d violations, %d s"
+        progress.accept("seed %d: %d faults, %d changes checked, %d acknowledged, %d violations, %d s"
                 .formatted(
                         seed,
                         result.plan().faults().size(),

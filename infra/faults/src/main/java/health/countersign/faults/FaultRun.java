@@ -88,7 +88,7 @@ final class FaultRun {
             writeEvidence(collector, replicas, submissions, subscribers);
             List<Violation> violations = checkInvariants(evidence);
             if (!settled) {
-                violations.add(new Violation("I10", "it did not come to rest after all faults were mended"));
+                violations.add(new Violation("I10", "the system did not settle after all faults were repaired"));
             }
             return new RunResult(plan, submissions, violations, (System.nanoTime() - startNanos) / 1_000_000);
         }
@@ -155,14 +155,14 @@ final class FaultRun {
         progress.accept(loss.name());
         PostLossWorkload workload = PostLossWorkload.read(system.vertx(), replicas, medical, cards);
         new LossInjector(system, workload, progress).inject(loss, Math.floorMod(plan.seed(), Short.MAX_VALUE));
-        progress.accept("all serve again, and go on with %d cards".formatted(cards.size()));
+        progress.accept("all services are available again; sending more changes to %d cards".formatted(cards.size()));
         workload.sendAfterLoss(loss);
         return workload.submissions();
     }
 
     private boolean awaitQuiescence(Replicas replicas, List<SentChange> submissions, List<Subscriber> subscribers) {
         boolean settled = new QuiescenceWaiter(system.vertx(), replicas).await(submissions, subscribers);
-        progress.accept(settled ? "all has come to rest" : "it did not come to rest");
+        progress.accept(settled ? "the system has settled" : "the system did not settle");
         return settled;
     }
 

@@ -23,15 +23,19 @@ import picocli.CommandLine.Spec;
         name = "faults",
         mixinStandardHelpOptions = true,
         description = {
-            "Tests a consortium with faults that are injected on purpose.",
-            "A consortium with two of every program starts on this machine and gets changes to many "
-                    + "cards. Meanwhile faults are injected as the seed determines: programs are killed, paused and "
-                    + "cut off, and messages are delayed, repeated and corrupted. Then everything is repaired, and "
-                    + "the result is checked against what must always hold.",
-            "Runs that are in the directory's journal are not repeated."
+            "Runs fault injection tests against a consortium.",
+            "The command starts a consortium on this machine with two replicas of every program, and"
+                    + " sends changes to many cards. Meanwhile it injects the faults that the seed selects:"
+                    + " programs are killed, paused and disconnected, and messages are delayed, duplicated and"
+                    + " corrupted. It then repairs all faults and checks the invariants.",
+            "Runs already recorded in the directory's journal are skipped."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:There are no violations.", "1:There are violations. They are listed.", "2:Invalid usage."})
+        exitCodeList = {
+            "0:No invariant was violated.",
+            "1:Invariants were violated. The output lists the violations.",
+            "2:Invalid usage."
+        })
 public final class FaultsMain implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -54,28 +58,28 @@ public final class FaultsMain implements Callable<Integer> {
             names = "--changes",
             defaultValue = "500",
             paramLabel = "N",
-            description = "Number of changes in a run (default: ${DEFAULT-VALUE}).")
+            description = "Number of changes per run (default: ${DEFAULT-VALUE}).")
     private int changes;
 
     @Option(
             names = "--cards",
             defaultValue = "20",
             paramLabel = "N",
-            description = "Number of cards in a run (default: ${DEFAULT-VALUE}).")
+            description = "Number of cards per run (default: ${DEFAULT-VALUE}).")
     private int cards;
 
     @Option(
             names = "--faults",
             paramLabel = "FAULT",
             split = ",",
-            description = "What may happen: ${COMPLETION-CANDIDATES}. Default: all.")
+            description = "Kinds of fault to inject: ${COMPLETION-CANDIDATES}. Default: all.")
     private Set<FaultKind> faults = EnumSet.allOf(FaultKind.class);
 
     @Option(
             names = "--losses",
             paramLabel = "LOSS",
             split = ",",
-            description = "What may be lost permanently, two in a run: ${COMPLETION-CANDIDATES}. Default: all.")
+            description = "Kinds of permanent loss to inject, two per run: ${COMPLETION-CANDIDATES}. Default: all.")
     private Set<Loss> losses = EnumSet.allOf(Loss.class);
 
     @Option(
@@ -87,21 +91,22 @@ public final class FaultsMain implements Callable<Integer> {
 
     @Option(
             names = "--cluster",
-            description = "Run on three real Kafka brokers, four real ledger nodes and PostgreSQL instead of the "
-                    + "embedded broker and ledger node. The requirements are those of 'countersign cluster up'.")
+            description = "Run on three real Kafka brokers, four real ledger nodes and PostgreSQL instead of the"
+                    + " embedded broker and ledger node. The prerequisites are the same as for 'countersign"
+                    + " cluster up'.")
     private boolean cluster;
 
     @Option(
             names = "--judge",
             paramLabel = "DIR",
-            description = "Check the evidence of an earlier run again, without a new run.")
+            description = "Recheck the evidence of an earlier run instead of starting a new run.")
     private Path evidence;
 
     @Option(
             names = "--dir",
             defaultValue = "countersign-faults",
             paramLabel = "DIR",
-            description = "Directory for journal and evidence (default: ${DEFAULT-VALUE}).")
+            description = "Directory for the journal and the evidence of each run (default: ${DEFAULT-VALUE}).")
     private Path directory;
 
     /** Runs the command and exits the JVM. */

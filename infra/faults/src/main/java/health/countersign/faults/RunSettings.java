@@ -16,7 +16,7 @@ record RunSettings(int changes, int cards, Set<FaultKind> faults, Set<Loss> loss
         faults = Set.copyOf(faults);
         losses = Set.copyOf(losses);
         if (cards < 1 || changes < cards) {
-            throw new IllegalArgumentException("there must be one card at least, and a change for each");
+            throw new IllegalArgumentException("a run needs at least one card, and at least as many changes as cards");
         }
     }
 }

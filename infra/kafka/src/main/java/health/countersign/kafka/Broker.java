@@ -89,7 +89,8 @@ record Broker(ClusterMetadata cluster, ClusterMetadata.Node node, Path directory
     }
 
     private ManagedProcess running() {
-        return process().orElseThrow(() -> new ProcessFailedException(name() + " does not run; its log is " + log()));
+        return process()
+                .orElseThrow(() -> new ProcessFailedException(name() + " is not running; see its log at " + log()));
     }
 
     /** Formats a new data directory. A directory that is already formatted is left unchanged. */
@@ -106,7 +107,8 @@ record Broker(ClusterMetadata cluster, ClusterMetadata.Node node, Path directory
                     .setIgnoreFormatted(true)
                     .run();
         } catch (Exception e) { // Formatter.run declares no narrower exception
-            throw new ProcessFailedException("cannot prepare " + data + " for " + name() + ": " + e.getMessage(), e);
+            throw new ProcessFailedException(
+                    "cannot format the data directory " + data + " for " + name() + ": " + e.getMessage(), e);
         }
     }
 

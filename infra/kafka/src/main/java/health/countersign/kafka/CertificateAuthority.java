@@ -51,7 +51,8 @@ public final class CertificateAuthority {
                     throw new FileAlreadyExistsException(
                             key.toString(),
                             null,
-                            "put ca.pem back beside it, or move the key away for a new authority");
+                            "ca.pem is missing next to this key; restore it, or remove the key to create"
+                                    + " a new certificate authority");
                 }
                 KeyPair pair = Issuer.newKeys();
                 Instant now = clock.instant();
@@ -62,7 +63,7 @@ public final class CertificateAuthority {
             Issuer issuer = new Issuer(Pem.key(key), Pem.certificate(certificate));
             return new CertificateAuthority(directory.toAbsolutePath(), clock, issuer);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot use the certificates in " + directory, e);
+            throw new UncheckedIOException("cannot read or write the certificate authority files in " + directory, e);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot read the certificates in " + directory, e);
         }

@@ -21,10 +21,12 @@ public record ClusterSettings(Path directory, int brokers, List<Integer> ports, 
             throw new IllegalArgumentException("the number of brokers must be 1 or 3, not " + brokers);
         }
         if (!ports.isEmpty() && ports.size() != brokers) {
-            throw new IllegalArgumentException("needs a port for each of the %d brokers".formatted(brokers));
+            throw new IllegalArgumentException(
+                    "exactly one port is required for each of the %d brokers".formatted(brokers));
         }
         if (heap < 256) {
-            throw new IllegalArgumentException("a heap of %d MiB is too small for a broker".formatted(heap));
+            throw new IllegalArgumentException(
+                    "a broker heap of %d MiB is too small; the minimum is 256 MiB".formatted(heap));
         }
     }
 

@@ -51,7 +51,7 @@ final class ClusterView implements AutoCloseable {
         try {
             return await(admin.describeMetadataQuorum().quorumInfo()).leaderId();
         } catch (TimeoutException | ExecutionException e) {
-            throw new IllegalStateException("no broker knows a leading controller", e);
+            throw new IllegalStateException("cannot determine the active Kafka controller", e);
         }
     }
 

@@ -91,7 +91,7 @@ record Issuer(PrivateKey key, X509Certificate certificate) {
             return new JcaX509CertificateConverter()
                     .getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(key)));
         } catch (OperatorCreationException e) {
-            throw new GeneralSecurityException("cannot sign", e);
+            throw new GeneralSecurityException("cannot sign the certificate", e);
         }
     }
 }

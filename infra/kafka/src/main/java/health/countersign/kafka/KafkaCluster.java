@@ -118,7 +118,7 @@ public final class KafkaCluster {
     /** Waits until all replicas are in sync. */
     public void awaitInSync(Duration timeout) {
         try (ClusterView view = new ClusterView(properties(OPERATOR))) {
-            brokers.get(0).await("saw all copies in sync", timeout, () -> view.isInSync(brokers.size()));
+            brokers.get(0).await("reported all replicas in sync", timeout, () -> view.isInSync(brokers.size()));
         }
     }
 
@@ -169,6 +169,6 @@ public final class KafkaCluster {
         return brokers.stream()
                 .filter(broker -> broker.id() == id)
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no broker " + id));
+                .orElseThrow(() -> new IllegalArgumentException("broker " + id + " does not exist"));
     }
 }

@@ -50,7 +50,7 @@ final class Pem {
         int begin = text.indexOf(head);
         int end = text.indexOf("-----END " + label + "-----");
         if (begin < 0 || end < begin) {
-            throw new IOException(file + " holds no " + label.toLowerCase(Locale.ROOT));
+            throw new IOException(file + " does not contain a PEM-encoded " + label.toLowerCase(Locale.ROOT));
         }
         return Base64.getMimeDecoder().decode(text.substring(begin + head.length(), end));
     }

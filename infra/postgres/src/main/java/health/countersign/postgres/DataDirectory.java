@@ -44,7 +44,8 @@ record DataDirectory(Path directory) {
             throw new FileAlreadyExistsException(
                     link().toString(),
                     null,
-                    "it has no PG_VERSION or no %s: put that back, or move the data away".formatted(passwordFile()));
+                    "PG_VERSION or %s is missing; restore it, or move this data directory elsewhere"
+                            .formatted(passwordFile()));
         }
         Files.createDirectories(directory);
         boolean accessible = account.canAccess(directory);

@@ -33,8 +33,8 @@ record OsUser(Optional<UserPrincipal> other) {
                     directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(POSTGRES)));
         } catch (UserPrincipalNotFoundException e) {
             throw new IOException(
-                    "PostgreSQL does not run as root and there is no user '" + POSTGRES + "': adduser --system "
-                            + POSTGRES,
+                    "PostgreSQL cannot run as root, and the user '" + POSTGRES
+                            + "' does not exist; run: adduser --system " + POSTGRES,
                     e);
         }
     }

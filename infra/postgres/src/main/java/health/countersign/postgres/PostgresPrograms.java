@@ -21,7 +21,7 @@ record PostgresPrograms(Path directory) {
 
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
     private static final List<String> NEEDED = List.of("postgres", "initdb", "pg_ctl", "psql");
-    private static final String MISSING_MESSAGE = "needs a PostgreSQL server: apt-get install postgresql";
+    private static final String MISSING_MESSAGE = "PostgreSQL is not installed; run: apt-get install postgresql";
 
     /**
      * Returns the programs on the {@code PATH}, or else the newest Debian installation, which is not on the {@code

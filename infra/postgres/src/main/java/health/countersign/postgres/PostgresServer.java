@@ -72,7 +72,7 @@ public final class PostgresServer {
             server.restart();
             return server;
         } catch (IOException e) {
-            throw new ProcessFailedException("PostgreSQL cannot be started in %s: %s".formatted(absolute, e), e);
+            throw new ProcessFailedException("cannot start PostgreSQL in %s: %s".formatted(absolute, e), e);
         }
     }
 
@@ -110,9 +110,9 @@ public final class PostgresServer {
             List<String> command = OsUser.choose(directory).command(arguments);
             process = ManagedProcess.start(new ProcessSpec(NAME, command, Map.of("LC_ALL", "C"), directory));
         } catch (IOException e) {
-            throw new ProcessFailedException("PostgreSQL cannot be started in %s: %s".formatted(directory, e), e);
+            throw new ProcessFailedException("cannot start PostgreSQL in %s: %s".formatted(directory, e), e);
         }
-        process.await("accepts connections", TIMEOUT, this::acceptsQueries);
+        process.await("accepted connections", TIMEOUT, this::acceptsQueries);
     }
 
     public int port() {
@@ -192,7 +192,7 @@ public final class PostgresServer {
                     PostgresPrograms.WORKING_DIRECTORY,
                     OsUser.choose(directory).command(arguments).toArray(String[]::new));
         } catch (IOException e) {
-            throw new ProcessFailedException("PostgreSQL cannot be stopped in " + directory, e);
+            throw new ProcessFailedException("cannot stop PostgreSQL in " + directory, e);
         } finally {
             process.terminate(TIMEOUT);
         }

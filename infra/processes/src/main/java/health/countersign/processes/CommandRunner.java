@@ -46,10 +46,10 @@ public final class CommandRunner {
             }
             return output.strip();
         } catch (IOException e) {
-            throw new ProcessFailedException("'%s' cannot be run".formatted(command.get(0)), e);
+            throw new ProcessFailedException("cannot run '%s'".formatted(command.get(0)), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ProcessFailedException("interrupted while '%s' ran".formatted(command.get(0)), e);
+            throw new ProcessFailedException("interrupted while running '%s'".formatted(command.get(0)), e);
         }
     }
 }

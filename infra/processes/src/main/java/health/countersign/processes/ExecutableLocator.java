@@ -29,6 +29,6 @@ public final class ExecutableLocator {
     public static Path require(String name, String installHint) {
         return onPath(name)
                 .orElseThrow(() -> new MissingProgramException(
-                        "needs '%s', which is not on the PATH: %s".formatted(name, installHint)));
+                        "required program '%s' is not on the PATH: %s".formatted(name, installHint)));
     }
 }

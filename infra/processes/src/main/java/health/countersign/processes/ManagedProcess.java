@@ -85,7 +85,7 @@ public final class ManagedProcess {
         } catch (NoSuchFileException neverStarted) {
             return Optional.empty();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read what was started in " + absolute, e);
+            throw new UncheckedIOException("cannot read the process id file in " + absolute, e);
         }
     }
 
@@ -133,7 +133,7 @@ public final class ManagedProcess {
                     .toList();
             return String.join("\n", all.subList(Math.max(0, all.size() - lines), all.size()));
         } catch (IOException unreadable) {
-            return "(its log cannot be read: " + unreadable.getMessage() + ")";
+            return "(cannot read the log file: " + unreadable.getMessage() + ")";
         }
     }
 
@@ -148,10 +148,10 @@ public final class ManagedProcess {
         long startNanos = System.nanoTime();
         while (!ready.getAsBoolean()) {
             if (awaitExit(POLL_MILLIS)) {
-                throw failure("ended before it " + condition);
+                throw failure("exited before it " + condition);
             }
             if (System.nanoTime() - startNanos > timeout.toNanos()) {
-                throw failure("took more than %d s until it %s".formatted(timeout.toSeconds(), condition));
+                throw failure("timed out after %d s, before it %s".formatted(timeout.toSeconds(), condition));
             }
         }
     }
@@ -192,7 +192,7 @@ public final class ManagedProcess {
                     .start()
                     .waitFor();
         } catch (IOException e) {
-            throw new ProcessFailedException("cannot signal " + name, e);
+            throw new ProcessFailedException("cannot send a signal to process " + name, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -208,13 +208,13 @@ public final class ManagedProcess {
             Thread.currentThread().interrupt();
             return !process.isAlive();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a process's end cannot fail", e);
+            throw new IllegalStateException("unexpected failure while waiting for a process to exit", e);
         }
     }
 
     private ProcessFailedException failure(String reason) {
         return new ProcessFailedException(
-                "%s %s; the end of %s:%n%s".formatted(name, reason, log(), logTail(TAIL_LINES)));
+                "%s %s; last lines of %s:%n%s".formatted(name, reason, log(), logTail(TAIL_LINES)));
     }
 
     private void writePidFile() throws IOException {

@@ -46,13 +46,16 @@ public record GatewaySettings(
         if (!Collections.disjoint(mllp.keySet(), feeds.keySet())
                 || mllp.containsKey("x12")
                 || feeds.containsKey("x12")) {
-            throw new IllegalArgumentException("need another name for each of 'mllp' and 'feeds', and none is x12");
+            throw new IllegalArgumentException(
+                    "must give each entry in 'mllp' and 'feeds' a unique name other than 'x12'");
         }
         if (auth.outbound().isEmpty()) {
-            throw new IllegalArgumentException("need 'auth.outbound': how the gateway gets tokens for the service");
+            throw new IllegalArgumentException(
+                    "must include 'auth.outbound', so that the gateway can get tokens for the"
+                            + " organization's service");
         }
         if (service.getHost() == null || !Set.of("http", "https").contains(String.valueOf(service.getScheme()))) {
-            throw new IllegalArgumentException("need an http or https address as 'service'");
+            throw new IllegalArgumentException("must specify an http or https URL for 'service'");
         }
     }
 }

@@ -25,7 +25,7 @@ final class VisitRules {
     static ReviewRule outsideVisit(RuleSettings settings) {
         return ReviewRule.perEntry(
                 "outside-visit",
-                "The entry does not begin within the visit that it names.",
+                "The entry's start time is outside the visit that it references.",
                 (entry, change, card) -> findingIf(distance(entry, change, card)
                         .filter(gap -> gap.compareTo(settings.encounterSlack()) > 0)
                         .filter(gap -> !tooFar(entry, gap, settings))
@@ -36,7 +36,7 @@ final class VisitRules {
     static ReviewRule farFromVisit(RuleSettings settings) {
         return ReviewRule.perEntry(
                 "far-from-visit",
-                "The entry begins too long before or after the visit that it names.",
+                "The entry's start time is too long before or after the visit that it references.",
                 (entry, change, card) -> findingIf(distance(entry, change, card)
                         .filter(gap -> tooFar(entry, gap, settings))
                         .isPresent()));
@@ -44,12 +44,13 @@ final class VisitRules {
 
     /** Returns the rule that flags an unparsable date, which would otherwise bypass every timing rule. */
     static ReviewRule unreadableDate() {
-        return ReviewRule.perEntry("date-unreadable", "The entry's date cannot be read.", (entry, change, card) -> {
-            String period = EntrySummary.of(entry.resource()).period();
-            return findingIf(!period.isEmpty()
-                    && !period.startsWith("/")
-                    && TimeRange.startOfSummary(period).isEmpty());
-        });
+        return ReviewRule.perEntry(
+                "date-unreadable", "The entry's date is not in a valid format.", (entry, change, card) -> {
+                    String period = EntrySummary.of(entry.resource()).period();
+                    return findingIf(!period.isEmpty()
+                            && !period.startsWith("/")
+                            && TimeRange.startOfSummary(period).isEmpty());
+                });
     }
 
     /** Returns the rule that flags a period that ends before it begins. */

@@ -40,7 +40,7 @@ final class EventDocuments {
     static ObjectNode schemas() {
         ObjectNode document = JsonNodeFactory.instance.objectNode();
         document.put("$schema", "https://json-schema.org/draft/2020-12/schema");
-        document.put("title", "The data of Countersign's events");
+        document.put("title", "Countersign event data");
         ObjectNode definitions = document.putObject("$defs");
         for (NotificationType step : NotificationType.values()) {
             anchor(definitions, step.wire()).withArray("allOf").addObject().put("$ref", COMPONENTS + "AboutChange");

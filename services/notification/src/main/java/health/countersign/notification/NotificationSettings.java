@@ -51,7 +51,7 @@ public record NotificationSettings(
         services = Map.copyOf(services);
         services.keySet().forEach(OrganizationId::new);
         if (window < 1_000) {
-            throw new IllegalArgumentException("'window' must be 1000 or more");
+            throw new IllegalArgumentException("'window' must be at least 1000");
         }
         if (cursorKey.reveal().getBytes(StandardCharsets.UTF_8).length < 32) {
             throw new IllegalArgumentException("'cursor-key' must be a random string of at least 32 bytes");
@@ -94,7 +94,9 @@ public record NotificationSettings(
             if (publicUrl
                     .filter(url -> !url.toString().matches("https?://[^/?#]+(/[^?#]*)?"))
                     .isPresent()) {
-                throw new IllegalArgumentException("'public-url' must be like https://stream.hospital-a.example");
+                throw new IllegalArgumentException(
+                        "'public-url' must be an HTTP(S) URL without a query or fragment, such as"
+                                + " https://stream.hospital-a.example");
             }
             if (connections < 1 || heartbeat.isZero() || slow.isZero() || session.isZero()) {
                 throw new IllegalArgumentException("'connections' and all durations must be positive");

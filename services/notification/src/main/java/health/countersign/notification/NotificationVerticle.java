@@ -88,8 +88,8 @@ public final class NotificationVerticle extends VerticleBase {
         pipeline = new NotificationPipeline(vertx, log, config, versions, verifier, settings.window());
         platform.health()
                 .addDisk(vertx, settings.reads().toAbsolutePath().getParent())
-                .addRequired("reader", "The event log is not being read.", pipeline::check)
-                .addOptional("log", "Kafka does not respond, or refuses this service.", log::available);
+                .addRequired("reader", "The notification service is not reading the event log.", pipeline::check)
+                .addOptional("log", "Kafka is unavailable or denies access to this service.", log::available);
         return Topics.create(vertx, settings.kafka(), lanes)
                 .compose(v -> Topics.ids(vertx, settings.kafka(), LifecycleTopics.TOPICS))
                 .compose(topics -> {
@@ -172,7 +172,7 @@ public final class NotificationVerticle extends VerticleBase {
                 .tag("kind", kind)
                 .register(platform.metrics()));
         Gauge.builder("countersign.notification.unattributed", pipeline::unattributed)
-                .description("events about changes or batches that the event log does not have")
+                .description("events that refer to changes or batches missing from the event log")
                 .register(platform.metrics());
     }
 

@@ -57,14 +57,14 @@ record ReadsApi(Vertx vertx, NotificationAccessPolicy accessPolicy, AuditLogFile
         try {
             return new CardId(String.valueOf(context.request().getParam("card")));
         } catch (IllegalArgumentException e) {
-            throw Problems.malformed("'card' must be the id of a card.");
+            throw Problems.malformed("'card' must be a card id.");
         }
     }
 
     private static long after(RoutingContext context) {
         String after = context.request().getParam("after", "0");
         if (!after.matches("\\d{1,18}")) {
-            throw Problems.malformed("'after' must be the number of a read.");
+            throw Problems.malformed("'after' must be the sequence number of an audit log entry.");
         }
         return Long.parseLong(after);
     }

@@ -77,7 +77,7 @@ final class StreamApi {
     }
 
     private static void closeForShutdown(StreamSocket socket) {
-        socket.close(CloseCode.GOING_AWAY, "shutting down: resume from your cursor");
+        socket.close(CloseCode.GOING_AWAY, "the service is shutting down; reconnect and resume from your cursor");
     }
 
     void upgrade(RoutingContext context) {
@@ -86,7 +86,8 @@ final class StreamApi {
             throw Problems.forbidden("Connections from this origin are not allowed.");
         }
         if (!request.canUpgradeToWebSocket()) {
-            throw Problems.malformed("This route needs a websocket handshake. Use /v1/events for a plain HTTP stream.");
+            throw Problems.malformed(
+                    "This endpoint requires a WebSocket handshake. Use /v1/events for a plain HTTP stream.");
         }
         if (connections() >= limits.connections()) {
             throw StreamProblems.tooManyStreams().exception();
@@ -98,8 +99,8 @@ final class StreamApi {
                 .onSuccess(socket -> {
                     socket.pause();
                     reader.onSuccess(identity -> accept(socket, identity, request.params(), address))
-                            .onFailure(
-                                    v -> socket.close(CloseCode.UNAUTHENTICATED.number(), "no valid ticket or token"));
+                            .onFailure(v -> socket.close(
+                                    CloseCode.UNAUTHENTICATED.number(), "missing or invalid ticket or token"));
                 })
                 .onFailure(context::fail);
     }
@@ -111,13 +112,13 @@ final class StreamApi {
         if (ticket != null) {
             return tickets.redeem(ticket)
                     .map(redeemed -> Future.succeededFuture(redeemed.reader()))
-                    .orElseGet(() -> Future.failedFuture("the ticket is unknown, used or too old"));
+                    .orElseGet(() -> Future.failedFuture("the ticket is unknown, already used or expired"));
         }
         return header != null && header.startsWith(SCHEME)
                 ? authenticator
                         .authenticate(header.substring(SCHEME.length()).strip())
                         .map(caller -> new SubscriberIdentity(caller, purpose))
-                : Future.failedFuture("neither ticket nor token");
+                : Future.failedFuture("the request has neither a ticket nor a bearer token");
     }
 
     private void accept(ServerWebSocket socket, SubscriberIdentity reader, MultiMap query, String address) {

@@ -27,8 +27,8 @@ record StreamProblems(CursorCodec cursors) {
                         410,
                         "cursor-expired",
                         "Cursor expired",
-                        "The next events have been deleted. Read the cards, then resume from the oldest cursor: "
-                                + oldest))
+                        "Events after this cursor have been deleted."
+                                + " Reload the cards, then resume from the oldest available cursor: " + oldest))
                 .orElseGet(() -> of(failure));
     }
 
@@ -51,14 +51,15 @@ record StreamProblems(CursorCodec cursors) {
                     400,
                     "cursor-invalid",
                     "Invalid cursor",
-                    "This cursor was not issued for this stream. Begin with 'now' or 'start' instead.");
+                    "This cursor was not issued for this stream. Use the cursor 'now' or 'start' instead.");
         }
         if (failure instanceof MalformedException malformed) {
             return Problem.of(400, "filter-unsatisfiable", "Filter cannot match", malformed.getMessage())
                     .with(List.of(new RequestViolation(malformed.pointer(), "filter")));
         }
         if (failure instanceof MalformedJsonException) {
-            return Problems.malformed("A message must be one JSON object.").problem();
+            return Problems.malformed("Each message must be a single JSON object.")
+                    .problem();
         }
         return Problems.unavailable("The event log is unavailable. Try again later.")
                 .problem();

@@ -65,8 +65,9 @@ final class StreamSocket {
                     Problem.of(
                             409,
                             "subscription-taken",
-                            "Subscription not possible",
-                            "This id is in use, or 32 subscriptions are already open."));
+                            "Cannot open subscription",
+                            "This subscription id is already in use, or the connection has reached its"
+                                    + " limit of 32 subscriptions."));
             return;
         }
         WebSocketSink sink = new WebSocketSink(this, id, window);
@@ -107,7 +108,7 @@ final class StreamSocket {
         try {
             Object tree = StrictJson.read(text.getBytes(StandardCharsets.UTF_8), LIMITS);
             if (!(tree instanceof Map<?, ?> message)) {
-                throw new MalformedException("", "a message must be one object");
+                throw new MalformedException("", "expected the message to be a single JSON object");
             }
             id = message.get("id") instanceof String given ? given : "default";
             dispatch(id, message);
@@ -128,7 +129,7 @@ final class StreamSocket {
                 sink.close();
             });
         } else {
-            throw new MalformedException("/type", "must be subscribe, ack or unsubscribe");
+            throw new MalformedException("/type", "expected 'subscribe', 'ack' or 'unsubscribe'");
         }
     }
 
@@ -136,13 +137,13 @@ final class StreamSocket {
         if (value == null || (value instanceof Long size && size >= 1 && size <= 10_000)) {
             return Optional.ofNullable((Long) value);
         }
-        throw new MalformedException("/window", "must be between 1 and 10000");
+        throw new MalformedException("/window", "expected an integer between 1 and 10000");
     }
 
     private void ack(String id, Object cursor) {
         WebSocketSink sink = sinks.get(id);
         if (sink == null || !(cursor instanceof String text)) {
-            throw new MalformedException("/cursor", "must be a cursor of an open subscription");
+            throw new MalformedException("/cursor", "expected the cursor of an open subscription");
         }
         sink.ack(streams.cursors().decode(subscriber, text).sequence());
     }
@@ -206,9 +207,10 @@ final class StreamSocket {
             String reason = "slow: " + cursor(progress);
             return reason.length() <= MAX_REASON_BYTES
                     ? reason
-                    : "slow: resume from the cursor of sequence " + progress.sequence();
+                    : "slow: the client fell behind; resume from the cursor with sequence number "
+                            + progress.sequence();
         }
-        return "slow: resume each subscription from its last cursor";
+        return "slow: the client fell behind; resume each subscription from its last cursor";
     }
 
     void close(CloseCode code, String reason) {

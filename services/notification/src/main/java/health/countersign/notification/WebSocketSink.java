@@ -69,7 +69,7 @@ final class WebSocketSink implements Subscription.Sink {
     @Override
     public void failed(Throwable failure) {
         socket.refuse(id, StreamProblems.of(failure));
-        socket.close(CloseCode.GOING_AWAY, "the event log is unavailable: resume from your cursor");
+        socket.close(CloseCode.GOING_AWAY, "the event log is unavailable; reconnect and resume from your cursor");
     }
 
     /** Builds a message of the given type with the subscription's cursor and sequence number. */

@@ -112,17 +112,17 @@ record WebhookStreams(Vertx vertx, SubscriptionContext streams) implements Notif
 
         @Override
         public void deliver(Map<String, Object> event, SubscriptionPosition at) {
-            throw new IllegalStateException("it is never ready");
+            throw new IllegalStateException("unexpected event: ClosedSink is never ready");
         }
 
         @Override
         public void lost(List<CursorExpiredException.Gap> gaps, SubscriptionPosition at) {
-            throw new IllegalStateException("it is never ready");
+            throw new IllegalStateException("unexpected gap: ClosedSink is never ready");
         }
 
         @Override
         public void failed(Throwable failure) {
-            throw new IllegalStateException("it is never ready", failure);
+            throw new IllegalStateException("unexpected failure: ClosedSink is never ready", failure);
         }
     }
 

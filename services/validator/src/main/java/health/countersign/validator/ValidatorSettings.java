@@ -49,7 +49,8 @@ public record ValidatorSettings(
             apis = List.copyOf(apis);
             streams = List.copyOf(streams);
             if (apis.isEmpty() || apis.size() != streams.size()) {
-                throw new IllegalArgumentException("must have as many 'apis' as 'streams', and at least one");
+                throw new IllegalArgumentException(
+                        "must have the same number of 'apis' and 'streams', and at least one of each");
             }
         }
 

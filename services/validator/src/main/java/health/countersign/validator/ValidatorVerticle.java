@@ -31,7 +31,7 @@ public final class ValidatorVerticle extends VerticleBase {
     private EventLog log;
     private BigchainDbLedger ledger;
     private LedgerWriter writer;
-    private Future<LaneStreams> lanes = Future.failedFuture("waiting until the ledger has been read");
+    private Future<LaneStreams> lanes = Future.failedFuture("waiting for the validator to catch up with the ledger");
     private boolean stopped;
 
     public ValidatorVerticle(ValidatorSettings settings, ServiceContext platform) {
@@ -66,7 +66,7 @@ public final class ValidatorVerticle extends VerticleBase {
                     platform.health()
                             .addRequired(
                                     "lanes",
-                                    "The lanes are not being worked on.",
+                                    "The validator is not processing its lanes.",
                                     () -> lanes.compose(LaneStreams::running));
                     started.caughtUp().onSuccess(read -> startLanes(consortium, verifier, metrics));
                     return null;
@@ -95,13 +95,14 @@ public final class ValidatorVerticle extends VerticleBase {
                 .register(platform.metrics());
         platform.health()
                 .addDisk(vertx, settings.streams().directory())
-                .addOptional("log", "Kafka does not respond, or refuses this service.", log::available)
+                .addOptional("log", "Kafka is unavailable or denies access to this service.", log::available)
                 .addOptional(
                         "ledger",
-                        "The ledger does not respond, or commits nothing.",
+                        "The ledger is unavailable or is not committing transactions.",
                         () -> unknownSeconds() < LedgerWriter.alertThreshold().toSeconds()
                                 ? ledger.heights(firstLane).mapEmpty()
-                                : Future.failedFuture("the ledger does not report the outcome of a transaction"));
+                                : Future.failedFuture(
+                                        "the ledger has not reported the outcome of a transaction in time"));
     }
 
     private long unknownSeconds() {

@@ -54,8 +54,9 @@ public final class AmendmentBuilder {
     /** Fails unless the consortium has adopted its first amendment, which changes nothing. */
     public void requireFirstAmendment() {
         if (before.amendment().isEmpty()) {
-            throw new FoundingException("the first amendment is still to be made. It changes nothing, and shows that "
-                    + "everybody has upgraded: run 'consortium amend' without options");
+            throw new FoundingException(
+                    "the consortium has not adopted its first amendment, which changes nothing and proves"
+                            + " that all members have upgraded; run 'consortium amend' without options");
         }
     }
 
@@ -63,7 +64,7 @@ public final class AmendmentBuilder {
         requireFirstAmendment();
         OrganizationId id = newcomer.organization().id();
         if (members.putIfAbsent(id, newcomer.organization()) != null) {
-            throw new FoundingException(id + " is a member already");
+            throw new FoundingException(id + " is already a member of the consortium");
         }
         contacts.put(id, newcomer.contact());
     }
@@ -100,7 +101,8 @@ public final class AmendmentBuilder {
      * @throws FoundingException if the organization is not a member
      */
     public Organization member(OrganizationId id) {
-        return Optional.ofNullable(members.get(id)).orElseThrow(() -> new FoundingException(id + " is not a member"));
+        return Optional.ofNullable(members.get(id))
+                .orElseThrow(() -> new FoundingException(id + " is not a member of the consortium"));
     }
 
     public void rotateKeys(Organization.Keys keys, Contact contact) {
@@ -126,7 +128,7 @@ public final class AmendmentBuilder {
             Optional<EndorsementPolicy> policy) {
         Optional<SectionTerms> old = Optional.ofNullable(sections.get(section));
         Supplier<FoundingException> missingTerms = () -> new FoundingException(
-                "the section %s has no terms yet: give its writers, readers and policy".formatted(section.wire()));
+                "section %s has no terms yet; specify its writers, readers and policy".formatted(section.wire()));
         sections.put(
                 section,
                 new SectionTerms(
@@ -146,7 +148,7 @@ public final class AmendmentBuilder {
             if (members.size() == before.members().size()) {
                 requireFirstAmendment();
             }
-            throw new FoundingException("this cannot be an amendment: " + flaw);
+            throw new FoundingException("invalid amendment: " + flaw);
         });
         return amendment;
     }
@@ -166,7 +168,7 @@ public final class AmendmentBuilder {
             return assignment.withPartners(lists);
         } catch (IllegalArgumentException invalid) {
             throw new FoundingException(
-                    "%s. Set them in the same amendment, with --partners or --usual-partners"
+                    "%s. Set the partners in the same amendment with --partners or --usual-partners"
                             .formatted(invalid.getMessage()),
                     invalid);
         }
@@ -175,7 +177,7 @@ public final class AmendmentBuilder {
     private ConsortiumDocument withoutPartners() {
         ConsortiumDocument old = before.document();
         if (members.isEmpty()) {
-            throw new FoundingException("a consortium needs a member");
+            throw new FoundingException("a consortium must have at least one member");
         }
         try {
             return new ConsortiumDocument(
@@ -189,7 +191,8 @@ public final class AmendmentBuilder {
                     Map.of());
         } catch (IllegalArgumentException invalid) {
             throw new FoundingException(
-                    "the terms would not fit the members: %s. Change that policy in the same amendment"
+                    ("a policy would be invalid for the resulting members: %s."
+                                    + " Change that policy in the same amendment")
                             .formatted(invalid.getMessage()),
                     invalid);
         }

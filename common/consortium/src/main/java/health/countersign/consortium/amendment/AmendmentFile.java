@@ -37,7 +37,7 @@ public record AmendmentFile(ConsortiumHistory history, Amendment amendment, Opti
 
     public AmendmentFile {
         AmendmentValidator.findViolation(history.latest(), amendment).ifPresent(flaw -> {
-            throw new FoundingException("this cannot be an amendment: " + flaw);
+            throw new FoundingException("invalid amendment: " + flaw);
         });
     }
 
@@ -50,7 +50,7 @@ public record AmendmentFile(ConsortiumHistory history, Amendment amendment, Opti
         for (Path file : copies.subList(1, copies.size())) {
             AmendmentFile next = read(file, verifier);
             if (!next.fingerprint().equals(all.fingerprint())) {
-                throw new FoundingException("%s and %s are different amendments".formatted(copies.get(0), file));
+                throw new FoundingException("%s and %s contain different amendments".formatted(copies.get(0), file));
             }
             all = new AmendmentFile(all.history, all.amendment, all.introduction.or(next::introduction))
                     .withSignatures(next.amendment.signatures());
@@ -65,7 +65,8 @@ public record AmendmentFile(ConsortiumHistory history, Amendment amendment, Opti
             Amendment amendment = fields.object(KIND, Amendment::of);
             Optional<ContactBundle> introduction = fields.optionalObject(INTRODUCTION, ContactBundle::of);
             if (!introduction.stream().allMatch(each -> each.verifies(history.latest(), amendment, verifier))) {
-                throw new IllegalArgumentException("the addresses in it are not those that a member signed");
+                throw new IllegalArgumentException(
+                        "the service addresses in the file do not have a valid signature from a member");
             }
             return new AmendmentFile(history, amendment, introduction);
         });

@@ -50,10 +50,10 @@ public final class AmendmentFormatter {
             file.amendment().chain().map(AgreementFormatter::chain).ifPresent(lines::addAll);
         }
         if (lines.isEmpty()) {
-            lines.add("Members, keys and terms stay as they are");
+            lines.add("Members, keys and terms are unchanged");
         }
         if (!file.newFeatures().isEmpty()) {
-            lines.add("Every program must be able to read these forms: "
+            lines.add("All services must support these new protocol features: "
                     + AgreementFormatter.oneLine(String.join(", ", file.newFeatures())));
         }
         String headline = "Amendment of the consortium %s, from version %d to %d"
@@ -67,7 +67,7 @@ public final class AmendmentFormatter {
 
     /** Returns all terms that apply after the amendment, for an organization that joins. */
     public List<String> terms() {
-        List<String> lines = new ArrayList<>(List.of("Members afterwards"));
+        List<String> lines = new ArrayList<>(List.of("Members after the amendment"));
         next.organizations()
                 .forEach(member -> lines.add("  %-16s %s%s"
                         .formatted(member.id(), nameAndRoles(member), addressSuffix(file.contacts(), member.id()))));
@@ -90,11 +90,11 @@ public final class AmendmentFormatter {
         List<String> lines = new ArrayList<>();
         Organization previous = earlier.get();
         if (!previous.name().equals(member.name()) || !previous.roles().equals(member.roles())) {
-            lines.add("%s is %s, instead of %s".formatted(id, nameAndRoles(member), nameAndRoles(previous)));
+            lines.add("%s changes to %s (previously %s)".formatted(id, nameAndRoles(member), nameAndRoles(previous)));
         }
         if (!previous.keys().equals(member.keys())) {
-            lines.add(
-                    "%s gets new keys%s".formatted(id, address.isEmpty() ? "" : address.replaceFirst(",", ", and is")));
+            lines.add("%s gets new keys%s"
+                    .formatted(id, address.isEmpty() ? "" : address.replaceFirst(",", "; its service is")));
         }
         return lines;
     }
@@ -102,7 +102,7 @@ public final class AmendmentFormatter {
     private List<String> section(Section section) {
         List<String> lines = new ArrayList<>();
         if (!old.terms(section).equals(next.terms(section))) {
-            lines.add("The section %s is %s".formatted(section.wire(), terms(next, section)));
+            lines.add("Section %s will be %s".formatted(section.wire(), terms(next, section)));
             lines.add("  instead of " + terms(old, section));
         }
         List<OrganizationId> readers = next.organizations().stream()
@@ -110,7 +110,8 @@ public final class AmendmentFormatter {
                 .filter(id -> old.organization(id).isPresent() && next.reads(id, section) && !old.reads(id, section))
                 .toList();
         if (!readers.isEmpty()) {
-            lines.add("New readers of the section %s on their cards: %s".formatted(section.wire(), list(readers)));
+            lines.add("Members that gain read access to section %s on their cards: %s"
+                    .formatted(section.wire(), list(readers)));
         }
         return lines;
     }
@@ -120,8 +121,8 @@ public final class AmendmentFormatter {
             return List.of();
         }
         if (next.partners().isEmpty()) {
-            return List.of(
-                    "Nobody has partners any more: every member is a party of every new card that names no others");
+            return List.of("All partner lists are removed: every member is a party to each new card that does"
+                    + " not list its own parties");
         }
         PartnerAssignment partners = new PartnerAssignment(next);
         List<String> lines = new ArrayList<>();
@@ -132,8 +133,8 @@ public final class AmendmentFormatter {
                 String instead = oldPartners.isEmpty() ? "" : ", instead of " + list(oldPartners);
                 lines.add(
                         newPartners.isEmpty()
-                                ? member.id() + " has no partners any more"
-                                : "%s opens its cards with %s%s"
+                                ? member.id() + " no longer has partners"
+                                : "%s shares new cards with %s%s"
                                         .formatted(
                                                 member.id(),
                                                 AgreementFormatter.partners(partners, member.id(), newPartners),
@@ -150,7 +151,7 @@ public final class AmendmentFormatter {
                                 roles(terms.writers()),
                                 roles(terms.readers()),
                                 terms.policy().text()))
-                .orElse("closed to everybody");
+                .orElse("closed to all members");
     }
 
     private static String roles(Set<Role> roles) {
@@ -178,15 +179,16 @@ public final class AmendmentFormatter {
                 .distinct()
                 .toList();
         List<String> lines = new ArrayList<>();
-        lines.add(signers.isEmpty() ? "Nobody has signed yet" : "Signed by " + list(signers));
+        lines.add(signers.isEmpty() ? "No member has signed yet" : "Signed by " + list(signers));
         List<OrganizationId> unproven =
                 signers.stream().filter(id -> lacksOldKey(status, id, verifier)).toList();
         if (!unproven.isEmpty()) {
-            lines.add("Without the old recovery key: %s. Only a call shows that these keys are theirs, and all others "
+            lines.add(("Signed without the old recovery key: %s. Call them to confirm that the new keys are"
+                                    + " theirs. All other members ")
                             .formatted(list(unproven))
                     + "must sign");
         }
-        lines.add(status.isComplete() ? "It has all signatures that it needs" : describeMissing(status, signers));
+        lines.add(status.isComplete() ? "The amendment has all required signatures" : describeMissing(status, signers));
         return lines;
     }
 
@@ -206,7 +208,7 @@ public final class AmendmentFormatter {
         if (required.isEmpty() || required.equals(missing)) {
             return "Missing: " + (missing.isEmpty() ? list(status.required()) : list(missing));
         }
-        return "Missing: %s. It cannot do without %s".formatted(list(missing), list(required));
+        return "Missing: %s. Of these, %s must sign".formatted(list(missing), list(required));
     }
 
     private static String list(Collection<?> items) {

@@ -20,8 +20,12 @@ public record ConsortiumHistory(Consortium founded, Epoch latest) {
         Epoch epoch = Epoch.first(founded);
         for (Amendment amendment : amendments) {
             if (!AmendmentSignatureCounter.isValid(epoch, amendment, verifier)) {
-                throw new FoundingException("the amendment after version %d is not one that the members of %s agreed"
-                        .formatted(epoch.version(), founded.document().version().id()));
+                throw new FoundingException(
+                        ("the amendment after version %d is invalid or lacks the required signatures of the"
+                                        + " members of %s")
+                                .formatted(
+                                        epoch.version(),
+                                        founded.document().version().id()));
             }
             epoch = epoch.next(amendment);
         }

@@ -48,7 +48,8 @@ public final class OfflineKeys {
         ConsortiumDocument old = file.before().document();
         ConsortiumDocument next = file.amendment().document();
         if (old.organization(self).isEmpty() && next.organization(self).isEmpty()) {
-            throw new FoundingException(self + " is not a member, and does not become one with this amendment");
+            throw new FoundingException(
+                    self + " is not a member of the consortium, and this amendment does not add it");
         }
         byte[] bytes = file.amendment().signedBytes();
         AmendmentFile signed = file.withSignatures(Stream.of(old, next)
@@ -89,8 +90,8 @@ public final class OfflineKeys {
     }
 
     private FoundingException missingKeyError() {
-        return new FoundingException(
-                "the recovery key of %s is not in %s: name its directory with --offline".formatted(self, directory));
+        return new FoundingException("the recovery key of %s was not found in %s; specify its directory with --offline"
+                .formatted(self, directory));
     }
 
     /**
@@ -98,8 +99,8 @@ public final class OfflineKeys {
      * a recovery key of their own.
      */
     private FoundingException unknownKeyError() {
-        return new FoundingException(
-                "the amendment gives %s a new recovery key that is not in %s: do not sign it unless you made that key"
-                        .formatted(self, directory));
+        return new FoundingException(("the amendment gives %s a new recovery key that is not in %s;"
+                        + " do not sign it unless you created that key")
+                .formatted(self, directory));
     }
 }

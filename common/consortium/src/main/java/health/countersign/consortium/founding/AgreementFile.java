@@ -46,7 +46,7 @@ public final class AgreementFile {
         String id = fields.string("id");
         List<Founder> founders = fields.list("founders", AgreementFile::founder);
         if (founders.isEmpty()) {
-            throw new FoundingException(file + " names no founders");
+            throw new FoundingException(file + " must list at least one founder");
         }
         Agreement agreement = new Agreement(
                 id,

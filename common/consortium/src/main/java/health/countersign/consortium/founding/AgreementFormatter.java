@@ -33,8 +33,10 @@ public final class AgreementFormatter {
         lines.addAll(partners(document));
         lines.add("");
         lines.add("Batches are signed by " + document.sealPolicy().text());
-        lines.addAll(
-                file.draft().chain().map(AgreementFormatter::chain).orElse(List.of("The ledger proves no commits")));
+        lines.addAll(file.draft()
+                .chain()
+                .map(AgreementFormatter::chain)
+                .orElse(List.of("The ledger provides no commit proofs")));
         lines.add("");
         lines.add("Fingerprint of this draft: " + file.fingerprint());
         return lines;
@@ -70,10 +72,10 @@ public final class AgreementFormatter {
     /** Formats the partner lists, which determine the parties of a new card. */
     public static List<String> partners(ConsortiumDocument document) {
         if (document.partners().isEmpty()) {
-            return List.of("Every member is a party of every new card that names no others");
+            return List.of("Every member is a party to each new card that does not list its own parties");
         }
         PartnerAssignment partners = new PartnerAssignment(document);
-        List<String> lines = new ArrayList<>(List.of("Partners, with whom each opens its cards"));
+        List<String> lines = new ArrayList<>(List.of("Partners with which each member shares new cards"));
         new TreeMap<>(document.partners())
                 .forEach((member, others) ->
                         lines.add("  %-16s %s".formatted(member, partners(partners, member, others))));
@@ -86,15 +88,18 @@ public final class AgreementFormatter {
                 .map(Section::wire)
                 .collect(Collectors.joining(", "));
         return others.stream().map(OrganizationId::value).collect(Collectors.joining(", "))
-                + (closed.isEmpty() ? "" : " (they cannot write and approve %s)".formatted(closed));
+                + (closed.isEmpty()
+                        ? ""
+                        : " (together they cannot write and approve these sections: %s)".formatted(closed));
     }
 
     /** Formats the validators that commit the chain's blocks. */
     public static List<String> chain(LedgerChain chain) {
         List<String> lines = new ArrayList<>();
-        lines.add("Blocks of the chain %s are committed by".formatted(chain.chain()));
+        lines.add("Blocks of the chain %s are committed by these validators:".formatted(chain.chain()));
         chain.validators()
-                .forEach(each -> lines.add("  %s, power %d".formatted(each.key().base64(), each.power())));
+                .forEach(each ->
+                        lines.add("  %s, voting power %d".formatted(each.key().base64(), each.power())));
         return lines;
     }
 

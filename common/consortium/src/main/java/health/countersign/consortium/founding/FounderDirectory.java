@@ -35,15 +35,15 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
     public Path prepare(Founder founder, URI service, Path offline, IOSupplier<Object> tokenKeys) throws IOException {
         Optional<Organization> before = findOwnMember().map(MemberFile::organization);
         if (Files.exists(layout().file())) {
-            throw new FoundingException(directory + " has a consortium already: choose another directory");
+            throw new FoundingException(directory + " already contains a consortium; choose another directory");
         }
         if (founder.name().isBlank()) {
-            throw new FoundingException("the name of the organization is empty");
+            throw new FoundingException("the organization name must not be empty");
         }
         requireMemberFile();
         if (before.filter(other -> !other.id().equals(founder.id())).isPresent()) {
-            throw new FoundingException(
-                    directory + " has other keys already: each organization needs a directory of its own");
+            throw new FoundingException(directory + " already contains another organization's keys;"
+                    + " use a separate directory for each organization");
         }
         KeyDirectory keys = layout().keys(founder.id());
         Organization.Keys publicKeys = before.isPresent() ? before.get().keys() : generate(keys, offline);
@@ -68,7 +68,8 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
     private void requireMemberFile() throws IOException {
         if (hasKeys() && findOwnMember().isEmpty()) {
             throw new FoundingException(
-                    "%s has keys, but not their member file: put ID%s back there".formatted(directory, MEMBER_SUFFIX));
+                    "%s contains keys, but their member file is missing; restore <id>%s to that directory"
+                            .formatted(directory, MEMBER_SUFFIX));
         }
     }
 
@@ -79,7 +80,8 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
         try {
             return keys.generate(offline);
         } catch (FileAlreadyExistsException exists) {
-            throw new FoundingException("a key already exists: " + exists.getFile(), exists);
+            throw new FoundingException(
+                    "cannot generate keys: the key file " + exists.getFile() + " already exists", exists);
         }
     }
 
@@ -108,7 +110,8 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
     public void requireNamedIn(FoundingFile file) throws IOException {
         MemberFile self = ownMember();
         if (!file.members().contains(self)) {
-            throw new FoundingException("the draft was not made of %s: send that file to whoever makes the draft"
+            throw new FoundingException(("the draft does not include the current member file %s;"
+                            + " send it to the person who creates the draft")
                     .formatted(directory.resolve(self.organization().id() + MEMBER_SUFFIX)));
         }
     }
@@ -117,7 +120,8 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
     public FoundingFile sign(FoundingFile file) throws IOException {
         requireNamedIn(file);
         if (Files.exists(layout().file())) {
-            throw new FoundingException(directory + " has a consortium already: there is nothing more to sign");
+            throw new FoundingException(
+                    directory + " already contains a founded consortium; there is nothing left to sign");
         }
         OrganizationId self = ownMember().organization().id();
         FoundingFile all = Optional.of(foundingFile())
@@ -146,12 +150,13 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
             requireNamedIn(file);
         }
         file.describePending().ifPresent(pending -> {
-            throw new FoundingException("not everybody has signed: " + pending);
+            throw new FoundingException("not all founders have signed: " + pending);
         });
         FoundingResult result = file.draft().result();
         if (Files.exists(layout().file())
                 && !ConsortiumFile.read(layout().file(), ed25519).equals(result.consortium())) {
-            throw new FoundingException(directory + " has another consortium already: choose another directory");
+            throw new FoundingException(
+                    directory + " already contains a different consortium; choose another directory");
         }
         requireMemberFile();
         Files.createDirectories(directory);
@@ -165,8 +170,9 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
     public MemberFile ownMember() throws IOException {
         requireMemberFile();
         return findOwnMember()
-                .orElseThrow(() -> new FoundingException(
-                        "%s has no organization's keys: 'consortium prepare' makes them".formatted(directory)));
+                .orElseThrow(() ->
+                        new FoundingException("%s contains no organization keys; create them with 'consortium prepare'"
+                                .formatted(directory)));
     }
 
     private ConsortiumFounding layout() {

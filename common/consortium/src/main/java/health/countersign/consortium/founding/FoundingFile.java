@@ -34,7 +34,8 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
     public FoundingFile {
         members = List.copyOf(members);
         if (!organizations(members).equals(draft.document().organizations())) {
-            throw new IllegalArgumentException("its members are not those of its document");
+            throw new IllegalArgumentException(
+                    "the member files do not match the organizations in the consortium document");
         }
     }
 
@@ -47,7 +48,8 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
         try {
             return new FoundingFile(sorted, ConsortiumDraft.of(agreement.document(organizations(members)), chain));
         } catch (IllegalArgumentException unusable) {
-            throw new FoundingException("the terms do not fit these founders: " + unusable.getMessage(), unusable);
+            throw new FoundingException(
+                    "the agreement's terms are invalid for these founders: " + unusable.getMessage(), unusable);
         }
     }
 
@@ -56,16 +58,17 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
         for (MemberFile member : members) {
             Founder founder = member.founder();
             if (!seen.add(founder.id())) {
-                throw new FoundingException("there are two member files of " + founder.id());
+                throw new FoundingException("more than one member file was given for " + founder.id());
             }
             if (!agreement.founders().contains(founder)) {
-                throw new FoundingException("the agreement has no founder %s with the name '%s' and the roles %s"
-                        .formatted(founder.id(), founder.name(), founder.roles()));
+                throw new FoundingException(
+                        "the agreement does not list a founder %s with the name '%s' and the roles %s"
+                                .formatted(founder.id(), founder.name(), founder.roles()));
             }
         }
         for (Founder founder : agreement.founders()) {
             if (!seen.contains(founder.id())) {
-                throw new FoundingException("the member file of %s is missing".formatted(founder.id()));
+                throw new FoundingException("the member file of founder %s is missing".formatted(founder.id()));
             }
         }
     }
@@ -80,7 +83,8 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
         for (Path file : copies.subList(1, copies.size())) {
             FoundingFile next = read(file, verifier);
             if (!next.isCopyOf(all)) {
-                throw new FoundingException("%s and %s are different drafts".formatted(copies.get(0), file));
+                throw new FoundingException(
+                        "cannot merge %s and %s: they are not copies of the same draft".formatted(copies.get(0), file));
             }
             all = all.merge(next);
         }
@@ -120,7 +124,7 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
     public Optional<String> describePending() {
         return Optional.of(draft.pendingSigners())
                 .filter(founders -> !founders.isEmpty())
-                .map(founders -> "round %d of 2 waits for %s"
+                .map(founders -> "signing round %d of 2 is waiting for %s"
                         .formatted(
                                 draft.round(),
                                 founders.stream().map(OrganizationId::value).collect(Collectors.joining(", "))));

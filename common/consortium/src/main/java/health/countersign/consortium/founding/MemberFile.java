@@ -55,18 +55,21 @@ public record MemberFile(Organization organization, URI service, Object tokenKey
      */
     public static URI parseAddress(String text) {
         if (!text.matches("https?://[^\\s/?#]+(/[^\\s?#]*)?")) {
-            throw new IllegalArgumentException("the address of a service is like https://records.example.org");
+            throw new IllegalArgumentException(
+                    "the service address must be an HTTP(S) URL without query or fragment, such as"
+                            + " https://records.example.org");
         }
         return URI.create(text.replaceFirst("/+$", ""));
     }
 
     MemberFile verify(SignatureVerifier verifier) {
         if (!PublicKeys.areValid(organization.keys())) {
-            throw new IllegalArgumentException("a key of %s is invalid".formatted(organization.id()));
+            throw new IllegalArgumentException("a public key of %s is invalid".formatted(organization.id()));
         }
         byte[] signed = SigningDomain.MEMBER.bytes(statement(organization, service, tokenKeys));
         if (!verifier.verifies(organization.keys().approval(), signed, signature)) {
-            throw new IllegalArgumentException("it is not what %s signed".formatted(organization.id()));
+            throw new IllegalArgumentException(
+                    "the signature of %s does not match the file's content".formatted(organization.id()));
         }
         return this;
     }

@@ -94,7 +94,7 @@ public record Agreement(
     public static Agreement trial(int organizations) {
         if (organizations < MIN_TRIAL_SIZE || organizations > MAX_TRIAL_SIZE) {
             throw new IllegalArgumentException(
-                    "a trial has %d to %d organizations".formatted(MIN_TRIAL_SIZE, MAX_TRIAL_SIZE));
+                    "a trial consortium must have %d to %d organizations".formatted(MIN_TRIAL_SIZE, MAX_TRIAL_SIZE));
         }
         int fifth = organizations / 5;
         List<Founder> hospitals = numbered("hospital", "medical", organizations - 2 * fifth);
@@ -131,7 +131,8 @@ public record Agreement(
         for (Founder founder : founders) {
             if (!roles(ALL_ROLES).containsAll(founder.roles())) {
                 throw new IllegalArgumentException(
-                        "%s has a role other than medical, billing and insurance".formatted(founder.id()));
+                        "%s has a role that the default terms do not support; use medical, billing or insurance"
+                                .formatted(founder.id()));
             }
         }
         return new Agreement(id, founders, defaultSections(), BatchSignerDefaults.policyFor(founders), 4, ledger);
@@ -160,7 +161,7 @@ public record Agreement(
      */
     public ConsortiumDocument document(List<Organization> organizations) {
         if (sections.isEmpty()) {
-            throw new IllegalArgumentException("they name no section");
+            throw new IllegalArgumentException("the agreement must define at least one section");
         }
         ConsortiumDocument bare = new ConsortiumDocument(
                 new ConsortiumVersion(id, 1),
@@ -183,7 +184,7 @@ public record Agreement(
         int signers = document.resolvedSealPolicy().organizations().size();
         if (signers > BatchSignerDefaults.MAX_SIGNERS) {
             throw new IllegalArgumentException(
-                    "%d organizations would sign batches, and at most %d can: name a committee, such as '%s'"
+                    "%d batch signers exceed the limit of %d; name a smaller committee, such as '%s'"
                             .formatted(
                                     signers,
                                     BatchSignerDefaults.MAX_SIGNERS,
@@ -196,9 +197,9 @@ public record Agreement(
         if (bytes > MAX_BYTES) {
             int members = document.organizations().size();
             throw new IllegalArgumentException(
-                    "the document would have %d KiB, and one above %d KiB could never be amended: "
+                    "the consortium document would be %d KiB, but one larger than %d KiB can never be amended; "
                                     .formatted((bytes + 1023) / 1024, MAX_BYTES / 1024)
-                            + "about %d of these %d members fit"
+                            + "only about %d of these %d members fit"
                                     .formatted((long) members * MAX_BYTES / bytes, members));
         }
         return document;

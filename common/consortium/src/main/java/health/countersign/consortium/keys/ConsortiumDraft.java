@@ -132,7 +132,8 @@ public final class ConsortiumDraft {
         ConsortiumDraft merged = copy();
         other.firstRound.forEach((founder, signed) -> {
             if (!merged.firstRound.computeIfAbsent(founder, id -> signed).equals(signed)) {
-                throw new IllegalArgumentException("the files have different signatures of " + founder);
+                throw new IllegalArgumentException(
+                        "cannot merge the files: they contain conflicting signatures from " + founder);
             }
         });
         other.secondRound.forEach(merged.secondRound::putIfAbsent);
@@ -254,7 +255,8 @@ public final class ConsortiumDraft {
 
     private static void require(OrganizationId founder, boolean verifies) {
         if (!verifies) {
-            throw new IllegalArgumentException("it is not what %s signed".formatted(founder));
+            throw new IllegalArgumentException(
+                    "a signature of %s does not match the draft's content".formatted(founder));
         }
     }
 }

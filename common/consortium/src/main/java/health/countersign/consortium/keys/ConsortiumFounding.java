@@ -89,7 +89,7 @@ public record ConsortiumFounding(Path directory, Ed25519 ed25519) {
             List<?> trees = (List<?>) StrictJson.read(Files.readAllBytes(file), GENESIS_LIMITS);
             return trees.stream().map(tree -> Transaction.of((Object) tree)).toList();
         } catch (MalformedException | MalformedJsonException | ClassCastException damaged) {
-            throw new IOException("the lanes' first transactions in " + file + " are damaged", damaged);
+            throw new IOException("the genesis transactions in " + file + " are corrupt", damaged);
         }
     }
 

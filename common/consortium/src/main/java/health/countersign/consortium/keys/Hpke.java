@@ -22,7 +22,7 @@ final class Hpke {
                     hpke.seal(hpke.deserializePublicKey(reader.bytes()), info, NO_AAD, plain, null, null, null);
             return Arrays.concatenate(parts[1], parts[0]);
         } catch (InvalidCipherTextException e) {
-            throw new IllegalStateException("encrypting does not fail", e);
+            throw new IllegalStateException("HPKE encryption failed unexpectedly", e);
         }
     }
 

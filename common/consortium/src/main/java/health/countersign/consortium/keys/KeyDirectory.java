@@ -138,7 +138,7 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
         if (all.isEmpty()) {
             throw new MalformedException(
                     "",
-                    "the key in %s is destroyed, and %s has no later one"
+                    "the wrapping key in %s was destroyed, and %s contains no newer key"
                             .formatted(file(KeyPurpose.WRAPPING), ROTATED_KEYS_FILE));
         }
         return List.copyOf(all);
@@ -171,7 +171,7 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
      */
     public void destroyWrappingKeys(Collection<PublicKey> replaced) throws IOException {
         if (replaced.containsAll(wrappingKeys())) {
-            throw new IllegalArgumentException("the last wrapping key in " + directory + " is not destroyed");
+            throw new IllegalArgumentException("cannot destroy the last remaining wrapping key in " + directory);
         }
         Predicate<byte[]> toDestroy = secret -> replaced.contains(publicKey(KeyPurpose.WRAPPING, secret));
         List<Map<KeyPurpose, byte[]>> rotated = readRotated();
@@ -299,7 +299,7 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
 
     private PublicKey publicKey(KeyPurpose purpose, byte[] secret) {
         if (secret.length != 32) {
-            throw new MalformedException("/private", "a private key must have 32 bytes");
+            throw new MalformedException("/private", "a private key must be 32 bytes long");
         }
         return purpose == KeyPurpose.WRAPPING
                 ? WrappingKey.of(secret).publicKey()

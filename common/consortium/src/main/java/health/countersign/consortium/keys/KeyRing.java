@@ -71,7 +71,7 @@ public final class KeyRing {
         } catch (IOException | MalformedException e) {
             LOG.atWarn()
                     .addKeyValue("failure", e.getMessage())
-                    .log("failed to read the key files again; those that were read stay in use");
+                    .log("failed to reload the key files; continuing with the previously loaded keys");
         }
     }
 }

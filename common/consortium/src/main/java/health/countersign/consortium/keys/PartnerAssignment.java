@@ -143,7 +143,7 @@ public final class PartnerAssignment {
         List<OrganizationId> blocked = blockedOpeners(sorted);
         if (!blocked.isEmpty()) {
             throw new IllegalArgumentException(
-                    "%s could open no card, for lack of partners who approve its identity (%s)"
+                    "%s could not open any card without partners that satisfy the identity section's policy (%s)"
                             .formatted(
                                     blocked.stream().map(OrganizationId::value).collect(Collectors.joining(", ")),
                                     document.terms(Section.IDENTITY)
@@ -168,14 +168,14 @@ public final class PartnerAssignment {
                 .findFirst()
                 .ifPresent(nonMember -> {
                     throw new IllegalArgumentException(
-                            "the partners name %s, who is not a member".formatted(nonMember));
+                            "the partner lists include %s, which is not a consortium member".formatted(nonMember));
                 });
         if (partners.contains(member)) {
             throw new IllegalArgumentException(member + " cannot be its own partner");
         }
         if (!partners.isEmpty() && !openers.contains(member)) {
-            throw new IllegalArgumentException(
-                    member + " does not write the section identity, so it opens no cards and has no partners");
+            throw new IllegalArgumentException(member
+                    + " cannot have partners: it may not write the identity section, so it cannot open" + " cards");
         }
     }
 }

@@ -78,7 +78,7 @@ public final class SubjectCardResolver {
                     409,
                     "person-ambiguous",
                     "Ambiguous patient",
-                    "The identifiers match several existing patients who differ. Update one of them instead.");
+                    "The identifiers match several different existing patients. Update one of them instead.");
         }
         return card;
     }
@@ -250,14 +250,14 @@ public final class SubjectCardResolver {
      */
     private static ProblemException unknown(Stream<String> names) {
         String all = names.filter(name -> !name.isBlank()).collect(Collectors.joining(", "));
-        String shown = all.isEmpty() ? "without name or number" : all;
-        return problem("The resource is about an unknown patient: "
+        String shown = all.isEmpty() ? "(no name or identifier given)" : all;
+        return problem("The resource refers to an unknown patient: "
                 + (shown.length() > MAX_NAME_LENGTH ? shown.substring(0, MAX_NAME_LENGTH) + "…" : shown)
                 + ". Create the Patient first.");
     }
 
     public static ProblemException wrongCard(CardId card) {
-        return problem("The resource is about somebody else than the card " + card + ".");
+        return problem("The resource refers to a different patient than the one on card " + card + ".");
     }
 
     static ProblemException noPatient() {
@@ -266,6 +266,6 @@ public final class SubjectCardResolver {
     }
 
     private static ProblemException problem(String detail) {
-        return new ProblemException(422, "patient-unknown", "Patient unknown", detail);
+        return new ProblemException(422, "patient-unknown", "Unknown patient", detail);
     }
 }

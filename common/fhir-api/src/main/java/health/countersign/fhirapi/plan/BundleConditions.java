@@ -92,9 +92,9 @@ final class BundleConditions {
                     409,
                     "patient-mismatch",
                     "Condition matches another person",
-                    "The condition matches a Patient whose name, sex or birth date does not fit the Patient in the"
-                            + " request. Check the identifier. If the stored Patient is wrong, update it by its id"
-                            + " first.");
+                    "The condition matches a Patient whose name, sex or birth date conflicts with the"
+                            + " Patient in the request. Check the identifier."
+                            + " If the stored Patient is wrong, update it by its id first.");
         }
     }
 

@@ -196,7 +196,7 @@ public final class BundlePlanner {
                     405,
                     "method-not-allowed",
                     "Method not supported in a Bundle",
-                    "A Bundle supports GET, POST, PUT and PATCH.");
+                    "Bundle entries support only the methods GET, POST, PUT and PATCH.");
         }
         UnsupportedInteractions.requireSupported(entry.type());
         guard.checkTarget(entry);
@@ -382,7 +382,7 @@ public final class BundlePlanner {
 
     private void requireWrite(EntryPlanState entryPlan) {
         if (!writable.test(entryPlan.entry.type())) {
-            throw Problems.forbidden(self + " may not write resources of this type.");
+            throw Problems.forbidden(self + " is not allowed to write resources of this type.");
         }
         boolean update =
                 entryPlan.entry.isUpdate() || entryPlan.entryLocation.known().isPresent();

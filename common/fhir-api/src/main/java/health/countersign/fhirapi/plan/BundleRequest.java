@@ -213,7 +213,7 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
     private static Entry entry(int index, JsonNode entry, byte[] bytes, String baseUrl) {
         JsonNode request = entry.path("request");
         if (!request.path("method").isTextual() || !request.path("url").isTextual()) {
-            throw Problems.malformed("Bundle.entry[" + index + "] has no request with a method and a url.");
+            throw Problems.malformed("Bundle.entry[" + index + "] must have request.method and request.url.");
         }
         String url = request.path("url").textValue();
         String relative = url.startsWith(baseUrl + "/") ? url.substring(baseUrl.length()) : url;

@@ -75,7 +75,7 @@ public final class ConditionalWrite {
         parameters.sort(Comparator.comparing(Map.Entry<String, String>::getKey).thenComparing(Map.Entry::getValue));
         SearchQuery query = new SearchQuery.Parser(type, false).read(parameters);
         if (query.isUnfiltered()) {
-            throw Problems.malformed("The condition must be a search, such as identifier=system|value.");
+            throw Problems.malformed("The condition must contain search criteria, such as identifier=system|value.");
         }
         // a smaller page would hide a second match
         return new SearchQuery(

@@ -77,7 +77,7 @@ public final class PatchToUpdateConverter {
         UnsupportedInteractions.requireSupported(entry.type());
         if (!access.allows(entry.type())
                 || access.caller().access(Permission.UPDATE, entry.type()) == FhirAccess.NONE) {
-            throw Problems.forbidden("A patch needs a scope to read this type, beside one to update it.");
+            throw Problems.forbidden("A patch requires scopes to both read and update this resource type.");
         }
         Optional<ChangeId> base = decided.flatMap(EntryDecision::base);
         StoredResource resource =
@@ -98,7 +98,7 @@ public final class PatchToUpdateConverter {
                                 .orElseThrow(Problems::notFound));
         if (!updated.add(before.path())) {
             throw Problems.malformed(
-                    "Another entry of the Bundle changes this resource too. Send one patch with all changes.");
+                    "Another entry in the Bundle also changes this resource. Combine all changes into one patch.");
         }
         return new Entry(
                 entry.fullUrl(),
@@ -137,7 +137,7 @@ public final class PatchToUpdateConverter {
         } catch (PatchException failed) {
             throw (failed.isMalformed()
                             ? Problems.malformed(failed.getMessage()).problem()
-                            : Problem.of(422, "patch-failed", "Patch not applicable", failed.getMessage()))
+                            : Problem.of(422, "patch-failed", "Patch cannot be applied", failed.getMessage()))
                     .exception();
         }
     }

@@ -155,7 +155,7 @@ public final class PatientCardFinder {
                             503,
                             "patient-undecided",
                             "Patient not confirmed yet",
-                            "Other organizations have not confirmed this Patient yet. Repeat the request later.")
+                            "Other organizations have not confirmed this Patient yet. Try again later.")
                     .asRetryable();
         }
     }

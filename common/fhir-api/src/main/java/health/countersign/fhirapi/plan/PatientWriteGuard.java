@@ -59,7 +59,7 @@ final class PatientWriteGuard {
      */
     void checkTarget(Entry entry) {
         if (access(entry).allMatch(FhirAccess.NONE::equals)) {
-            throw Problems.forbidden("The token has no scope to write this type.");
+            throw Problems.forbidden("The token has no scope to write this resource type.");
         }
         if (!applies(entry)) {
             return;
@@ -168,8 +168,8 @@ final class PatientWriteGuard {
 
     private static void require(boolean own) {
         if (!own) {
-            throw Problems.forbidden("A patient's token can write only to that patient's record, and refer only to"
-                    + " resources in it. Refer to the Patient by id, and create resources with POST.");
+            throw Problems.forbidden("A patient's token can write only to that patient's record, and can reference only"
+                    + " resources in that record. Reference the Patient by id, and create resources with" + " POST.");
         }
     }
 }

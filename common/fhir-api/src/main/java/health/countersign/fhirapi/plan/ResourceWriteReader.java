@@ -58,7 +58,7 @@ final class ResourceWriteReader {
         byte[] body = entry.body();
         JsonNode tree = parseJson(body);
         if (!tree.path("resourceType").asText("").equals(entry.type())) {
-            throw Problems.malformed("The body's resourceType is not " + entry.type() + ".");
+            throw Problems.malformed("The resourceType in the body must be " + entry.type() + ", to match the URL.");
         }
         if (entry.isUpdate()
                 && entry.condition().isEmpty()
@@ -70,8 +70,8 @@ final class ResourceWriteReader {
                     422,
                     "subsetted",
                     "Incomplete resource",
-                    "The resource was read with _summary or _elements, and saving it would lose the rest."
-                            + " Read all of it, or send a PATCH.");
+                    "The resource is incomplete because it was read with _summary or _elements. Saving"
+                            + " it would delete the omitted elements. Read the full resource first, or use PATCH.");
         }
         List<ValidationIssue> issues =
                 sender.lenient() ? List.of() : StructureValidator.r4().check(tree);

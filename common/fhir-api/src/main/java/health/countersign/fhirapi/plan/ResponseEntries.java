@@ -41,7 +41,10 @@ public record ResponseEntries(String baseUrl, boolean shared) {
         if (written.created()
                 && !source.isGlobal()
                 && !written.resource().name().equals(source.sent())) {
-            inform(entry, "new-id", "Another entry has the id: this one is new, and has a new id.");
+            inform(
+                    entry,
+                    "new-id",
+                    "The id is already used by another entry, so this resource was created with a new id.");
         }
         return entry;
     }
@@ -67,7 +70,10 @@ public record ResponseEntries(String baseUrl, boolean shared) {
     /** Returns the response for a write that changes nothing, with the entry's current version. */
     ObjectNode unchanged(RenderedResource resource, boolean full) {
         ObjectNode entry = existing(resource, full);
-        inform(entry, "unchanged", "The server has this already, or something newer.");
+        inform(
+                entry,
+                "unchanged",
+                "No change was made: the server already has this version of the resource or a newer one.");
         return entry;
     }
 

@@ -124,8 +124,8 @@ final class UpdateClassifier {
                                 428,
                                 "base-missing",
                                 "Version required",
-                                "Another organization wrote the current version. Read it, and send it in"
-                                        + " If-Match."));
+                                "Another organization wrote the current version of this resource."
+                                        + " Read it, and send its ETag in the If-Match header."));
             }
             return Optional.empty();
         }

@@ -37,7 +37,7 @@ public record Issue(String type, String code, String text, Optional<String> expr
                         422,
                         "structure",
                         "Invalid FHIR R4 resource",
-                        "The resource does not conform to FHIR R4. See the issues."),
+                        "The resource does not conform to FHIR R4. See the listed issues for details."),
                 issues);
     }
 

@@ -39,23 +39,22 @@ public final class UnsupportedInteractions {
 
     private static Optional<String> suggestAlternative(String method, List<String> path) {
         if (path.stream().anyMatch(part -> part.startsWith("$"))) {
-            return Optional.of(
-                    "This operation is not supported. There are Patient/[id]/$everything, Observation/$lastn and"
-                            + " [type]/[id]/$meta by GET or POST, and [type]/$validate and Patient/$match by POST.");
+            return Optional.of("This operation is not supported. Supported with GET or POST:"
+                    + " Patient/[id]/$everything, Observation/$lastn, [type]/[id]/$meta."
+                    + " Supported with POST only: [type]/$validate, Patient/$match.");
         }
         if (path.contains(HISTORY) && path.indexOf(HISTORY) < 2) {
-            return Optional.of(
-                    "The history of a type or of the server is not supported. Read [type]/[id]/_history, or search"
-                            + " [type]?_lastUpdated=gt[time]&_sort=_lastUpdated.");
+            return Optional.of("Type-level and system-level history are not supported. Read [type]/[id]/_history,"
+                    + " or search [type]?_lastUpdated=gt[time]&_sort=_lastUpdated.");
         }
         if (path.equals(List.of("_search")) || (path.isEmpty() && method.equals("GET"))) {
-            return Optional.of(
-                    "A search of all types is not supported. Search one type, or read Patient/[id]/$everything.");
+            return Optional.of("Searching across all resource types is not supported."
+                    + " Search one type, or use Patient/[id]/$everything.");
         }
         boolean compartment =
                 path.size() > 2 && (path.get(2).equals("*") || SectionTable.r4().supports(path.get(2)));
         return compartment
-                ? Optional.of("A search in a compartment is not supported. Search [type]?patient=[id].")
+                ? Optional.of("Compartment search is not supported. Use [type]?patient=[id] instead.")
                 : Optional.empty();
     }
 
@@ -65,15 +64,15 @@ public final class UnsupportedInteractions {
         String mark = parameters.containsKey("active")
                 ? "active set to false"
                 : parameters.containsKey("verification-status")
-                        ? "the verificationStatus entered-in-error"
+                        ? "verificationStatus set to entered-in-error"
                         : parameters.containsKey("lifecycle-status")
-                                ? "the lifecycleStatus entered-in-error"
-                                : "the status entered-in-error";
+                                ? "lifecycleStatus set to entered-in-error"
+                                : "status set to entered-in-error";
         return Problem.of(
                 405,
                 "method-not-allowed",
                 "Delete not supported",
-                "A countersigned record is not deleted. To take it back, save it by PUT or PATCH with " + mark
-                        + ". To have a patient's data erased everywhere, use POST /v1/cards/{card}/erasures.");
+                "A countersigned resource cannot be deleted. To retract it, update it (PUT or PATCH)" + " with " + mark
+                        + ". To erase a patient's data at all organizations, use POST /v1/cards/{card}/erasures.");
     }
 }

@@ -18,12 +18,12 @@ record Cursor(List<String> keys) {
             String keys = new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);
             return new Cursor(List.of(keys.split("\n", -1)));
         } catch (IllegalArgumentException e) {
-            throw new SearchException("Use it exactly as given in the link to the next page.");
+            throw new SearchException("The cursor is invalid. Use it exactly as given in the link to the next page.");
         }
     }
 
     static ProblemException wrongSearch() {
-        return Problems.malformed("'_cursor' belongs to another search.");
+        return Problems.malformed("'_cursor' belongs to a different search.");
     }
 
     @Override

@@ -24,7 +24,8 @@ record Include(String source, List<SearchParameter> parameters, Optional<String>
     static Include of(String searched, String value, boolean reverse) {
         String[] parts = (value.equals(ALL) ? searched + ":" + ALL : value).split(":", PARTS);
         if (parts.length < 2 || (!reverse && !parts[0].equals(searched))) {
-            throw new SearchException("The value must look like " + searched + ":patient.");
+            throw new SearchException(
+                    "The value must have the format [type]:[parameter], such as " + searched + ":patient.");
         }
         List<SearchParameter> parameters = SearchTable.r4().of(parts[0]).values().stream()
                 .filter(parameter -> parameter.kind() == SearchParamType.REFERENCE)
@@ -32,7 +33,8 @@ record Include(String source, List<SearchParameter> parameters, Optional<String>
                 .toList();
         if (parameters.isEmpty()) {
             throw new SearchException(
-                    "The value must be a type and one of its reference parameters, such as Observation:encounter.");
+                    "The value must be a resource type and one of its reference search parameters, such"
+                            + " as Observation:encounter.");
         }
         return new Include(
                 parts[0], parameters, parts.length < PARTS ? Optional.empty() : Optional.of(parts[2]), reverse);

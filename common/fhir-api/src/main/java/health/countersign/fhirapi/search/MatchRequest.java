@@ -26,7 +26,7 @@ public record MatchRequest(MatchProfile wanted, int count, boolean onlyCertainMa
      */
     public static MatchRequest of(JsonNode patient, List<Map.Entry<String, String>> options) {
         if (!patient.path("resourceType").asText().equals("Patient")) {
-            throw Problems.malformed("$match needs a Parameters resource whose parameter 'resource' is a Patient.");
+            throw Problems.malformed("$match requires a Parameters resource whose 'resource' parameter is a Patient.");
         }
         int count = DEFAULT_COUNT;
         boolean onlyCertainMatches = false;

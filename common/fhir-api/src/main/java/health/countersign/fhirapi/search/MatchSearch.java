@@ -23,7 +23,7 @@ public record MatchSearch(Session session, SearchVisibility visibility, String b
     private static final SearchWarning SEVERAL_CERTAIN = new SearchWarning(
             "multiple-matches",
             "several-certain-matches",
-            "More than one person matches for certain. Repeat the request without onlyCertainMatches to see them.");
+            "More than one person is a certain match. Repeat the request without onlyCertainMatches to see them.");
 
     /** Returns a searchset Bundle with one Patient for each matching person, best match first. */
     public FhirReader.Page run(MatchRequest request) {

@@ -33,7 +33,7 @@ public record PageRequest(int count, Optional<Cursor> after, boolean total, Reso
             String name = parameter.getKey();
             try {
                 if (!parser.read(name, parameter.getValue()) && !isAllowed.test(name) && !SearchQuery.isIgnored(name)) {
-                    throw new SearchException("This parameter is not supported here.");
+                    throw new SearchException("This parameter is not supported for this request.");
                 }
             } catch (SearchException e) {
                 throw SearchQuery.invalid(name, e.getMessage());
@@ -94,7 +94,7 @@ public record PageRequest(int count, Optional<Cursor> after, boolean total, Reso
 
         private static int count(String value) {
             if (!value.matches("\\d{1,9}")) {
-                throw new SearchException("The value must be a number.");
+                throw new SearchException("The value must be a non-negative integer.");
             }
             return Math.min(MAX_COUNT, Integer.parseInt(value));
         }

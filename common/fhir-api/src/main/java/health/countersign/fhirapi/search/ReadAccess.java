@@ -23,14 +23,14 @@ public record ReadAccess(Caller caller, Permission permission, Set<CardId> patie
     /** Throws a 403 problem if the caller may not read any resource of this type. */
     public void require(String type) {
         if (!allows(type)) {
-            throw Problems.forbidden("The token has no scope to read this type.");
+            throw Problems.forbidden("The token has no scope to read this resource type.");
         }
     }
 
     /** Throws a 403 problem if the caller may not write this type on this card. */
     public void requireWrite(String type, CardId card) {
         if (!allows(type, card)) {
-            throw Problems.forbidden("The token has no scope to write this type.");
+            throw Problems.forbidden("The token has no scope to write this resource type.");
         }
     }
 

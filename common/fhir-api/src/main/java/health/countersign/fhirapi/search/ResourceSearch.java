@@ -86,8 +86,8 @@ public record ResourceSearch(
         return find(query, (cards, filters) -> {
             CardSearch search = new CardSearch(resources, query.type().orElseThrow());
             List<StoredResource> all = cards
-                    .orElseThrow(
-                            () -> Problems.malformed("Name a patient, as in $lastn?patient=123&category=vital-signs."))
+                    .orElseThrow(() -> Problems.malformed(
+                            "$lastn requires a patient, as in $lastn?patient=123&category=vital-signs."))
                     .stream()
                     .flatMap(card -> filter(search.candidates(card, query.criteria()), filters).stream())
                     .toList();
@@ -209,7 +209,7 @@ public record ResourceSearch(
                 400,
                 "search-too-wide",
                 "Search too broad",
-                "The search would examine more than " + limit + ". Add a patient or other parameters.");
+                "The search would examine more than " + limit + ". Narrow it by patient or by other parameters.");
     }
 
     private List<StoredResource> filter(List<StoredResource> candidates, List<SearchPredicate> filters) {

@@ -110,9 +110,10 @@ public record SearchQuery(
         private ProblemException unknown(String name) {
             String known = SearchTable.r4().of(type).keySet().stream().sorted().collect(Collectors.joining(", "));
             String detail = name.contains(".") || name.startsWith("_has")
-                    ? "A chain must follow reference parameters to a search parameter, as in patient.name or"
+                    ? "Unsupported chained parameter. A chain must consist of reference parameters"
+                            + " followed by a search parameter, as in patient.name or"
                             + " _has:Observation:patient:code. See /fhir/metadata."
-                    : type + " has the search parameters _id, _lastUpdated, " + known + ".";
+                    : "Unknown search parameter. " + type + " supports _id, _lastUpdated, " + known + ".";
             return invalid(name, detail);
         }
     }

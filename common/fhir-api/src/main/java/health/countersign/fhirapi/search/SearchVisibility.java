@@ -40,8 +40,9 @@ public record SearchVisibility(Predicate<Section> reads, boolean behind, boolean
      */
     void require(String type) {
         if (!reads(type)) {
-            throw Problems.forbidden("This organization does not read the section %s, to which %s belongs."
-                    .formatted(SectionTable.r4().sectionOf(type), type));
+            throw Problems.forbidden(
+                    "This organization does not have read access to the %s section, which contains %s resources."
+                            .formatted(SectionTable.r4().sectionOf(type), type));
         }
     }
 

@@ -19,7 +19,9 @@ import java.util.stream.Collectors;
 public record SearchWarning(String type, String code, String text) {
     static SearchWarning behind() {
         return new SearchWarning(
-                "incomplete", "view-behind", "The event log or the ledger is away: newer entries may be missing here.");
+                "incomplete",
+                "view-behind",
+                "The event log or the ledger is unavailable, so recent entries may be missing.");
     }
 
     static SearchWarning partial(Cause cause) {
@@ -28,11 +30,13 @@ public record SearchWarning(String type, String code, String text) {
                 cause.wire(),
                 switch (cause) {
                     case HISTORY_NOT_SHARED ->
-                        "The card was handed to this organization without what was written before.";
+                        "The card was handed over to this organization without its earlier history, so"
+                                + " older entries may be missing.";
                     case NO_LONGER_PARTY ->
-                        "This organization is a party of the card no longer: newer entries are not here.";
+                        "This organization is no longer a party to the card, so newer entries are not included.";
                     case READER_ONLY, NO_LONGER_READER ->
-                        "No consent lets this organization read the card any more: newer entries are not here.";
+                        "This organization no longer has consent to read the card, so newer entries are"
+                                + " not included.";
                 });
     }
 
@@ -40,7 +44,7 @@ public record SearchWarning(String type, String code, String text) {
         return new SearchWarning(
                 "suppressed",
                 "erased",
-                "What was written earlier in these sections is erased: "
+                "Earlier entries in these sections have been erased: "
                         + sections.stream().map(Section::wire).collect(Collectors.joining(", ")) + ".");
     }
 

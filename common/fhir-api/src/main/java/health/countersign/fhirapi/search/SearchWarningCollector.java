@@ -61,17 +61,20 @@ final class SearchWarningCollector {
         unreadable.forEach((cause, changes) -> warnings.add(new SearchWarning(
                 "incomplete",
                 "content-" + cause.wire(),
-                "Committed entries are missing here, because the content of these changes is %s: %s."
+                ("Some committed entries are missing, because the content of these changes cannot be read"
+                                + " (state: %s): %s.")
                         .formatted(cause.wire(), formatIds(changes)))));
         if (!undecided.isEmpty()) {
             warnings.add(new SearchWarning(
-                    "incomplete", "undecided", "These changes are not decided yet: " + formatIds(undecided) + "."));
+                    "incomplete",
+                    "undecided",
+                    "These changes are still awaiting a decision: " + formatIds(undecided) + "."));
         }
         if (!closed.isEmpty()) {
             warnings.add(new SearchWarning(
                     "suppressed",
                     "section-closed",
-                    "This organization does not read these sections: "
+                    "This organization does not have read access to these sections: "
                             + closed.stream().map(Section::wire).collect(Collectors.joining(", ")) + "."));
         }
         if (!erased.isEmpty()) {

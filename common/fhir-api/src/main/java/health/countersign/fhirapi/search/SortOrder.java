@@ -48,8 +48,8 @@ record SortOrder(List<Key> keys) {
                     return SearchTable.r4()
                             .find(type, name)
                             .map(parameter -> new Key(parameter, descending))
-                            .orElseThrow(() -> new SearchException("The value must be search parameters of " + type
-                                    + ", separated by commas, with '-' for descending order."));
+                            .orElseThrow(() -> new SearchException("The value must be a comma-separated list of " + type
+                                    + " search parameters. Prefix a parameter with '-' for descending order."));
                 })
                 .toList());
     }

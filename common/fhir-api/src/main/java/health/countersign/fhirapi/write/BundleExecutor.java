@@ -92,7 +92,7 @@ public final class BundleExecutor {
     /** Signals that a concurrent request was first, so this request must be planned again. */
     public static final class JoinedException extends RuntimeException {
         JoinedException() {
-            super("another request was first", null, false, false);
+            super("a concurrent request was submitted first", null, false, false);
         }
     }
 
@@ -102,7 +102,7 @@ public final class BundleExecutor {
         private final transient Optional<ChangeId> change;
 
         ExistsException(Optional<StoredResource> resource, Optional<ChangeId> change) {
-            super("the resource exists", null, false, false);
+            super("the resource already exists", null, false, false);
             this.resource = resource;
             this.change = change;
         }
@@ -318,7 +318,7 @@ public final class BundleExecutor {
                         409,
                         "under-way",
                         "Request in progress",
-                        "Another request has just created this resource. Repeat the request.")
+                        "A concurrent request has just created this resource. Try again.")
                 .asRetryable();
     }
 

@@ -56,7 +56,7 @@ public record CardJoiner(LocalMember self, StoreExecutor store, Submitter submit
             LOG.atWarn()
                     .addKeyValue("card", link.card())
                     .addKeyValue("failure", failure.getClass().getSimpleName())
-                    .log("failed to join two cards of one person");
+                    .log("failed to link two cards of the same person");
             return refused ? Future.succeededFuture() : Future.failedFuture(failure);
         });
     }

@@ -144,8 +144,8 @@ public final class FhirWriter {
     /** Returns the 504 problem for a request that timed out before its change was decided. */
     public static Problem timeoutProblem(ChangeId change, List<String> outages) {
         String why = outages.isEmpty()
-                ? "Other organizations have not answered yet."
-                : String.join(" ", outages) + " The change is kept, and goes on by itself.";
+                ? "Other organizations have not responded to the change yet."
+                : String.join(" ", outages) + " The change is stored, and processing will resume automatically.";
         Problem problem = Problem.of(
                         504, "undecided", "Decision pending", why + " Repeat the same request to get the outcome.")
                 .asRetryable();

@@ -30,23 +30,23 @@ final class TransactionSplitCheck {
         if (other.isPresent()) {
             return splitProblem(
                     other.get(),
-                    "A transaction is about one patient, and this one is about several."
-                            + " Send a transaction for each, or send the Bundle as a batch.");
+                    "A transaction is limited to one patient, but this Bundle contains resources for"
+                            + " several. Send one transaction per patient, or send the Bundle as a batch.");
         }
         if (changes.size() > 1 && !groupsAllowed) {
             return splitProblem(
                     changes.get(1),
-                    "Until the consortium has made its first amendment, a transaction can have" + " up to "
-                            + ChangePartitioner.MAX_ENTRIES + " resources of one section. Send the Bundle as a batch.");
+                    "Until the consortium has adopted its first amendment, a transaction is limited to "
+                            + ChangePartitioner.MAX_ENTRIES
+                            + " resources, all in the same section. Send the Bundle as a batch.");
         }
         return changes.size() <= HeaderExtensions.MAX_GROUP
                 ? Optional.empty()
                 : splitProblem(
                         changes.get(HeaderExtensions.MAX_GROUP),
-                        "A transaction can take up to " + HeaderExtensions.MAX_GROUP
-                                + " changes, each with " + ChangePartitioner.MAX_ENTRIES
-                                + " resources or 500 kB of one section."
-                                + " Send the Bundle as a batch.");
+                        "The transaction exceeds the limit of " + HeaderExtensions.MAX_GROUP
+                                + " changes. Each change holds up to " + ChangePartitioner.MAX_ENTRIES
+                                + " resources or 500 kB from one section. Send the Bundle as a batch.");
     }
 
     private static Optional<Problem> splitProblem(List<Integer> change, String text) {

@@ -7,8 +7,8 @@ public enum IdentityReason {
     LINKED("One patient links to the other."),
     IDENTIFIER_SHARED("The patients share an identifier."),
     FAMILY_IDENTIFIER_SHARED("The patients share an insurance or account number, which relatives may also share."),
-    IDENTIFIER_DIFFERS("One system assigned different identifiers to the patients."),
-    PLACEHOLDER_IDENTIFIER("The patients share a placeholder identifier, which identifies nobody."),
+    IDENTIFIER_DIFFERS("The patients have different identifiers in the same identifier system."),
+    PLACEHOLDER_IDENTIFIER("The patients share a placeholder identifier, which does not identify a person."),
     NAME_AGREES("The full names agree."),
     PARTIAL_NAME_AGREES("The names are identical, but they are incomplete or placeholders."),
     GIVEN_NAME_AGREES("The given names agree."),
@@ -24,7 +24,7 @@ public enum IdentityReason {
     PARTIAL_BIRTH_DATE_AGREES("The birth dates agree, but one of them is incomplete."),
     BIRTH_DATE_SIMILAR("The birth dates differ by a typing error."),
     BIRTH_DATE_DIFFERS("The birth dates differ."),
-    SEX_DIFFERS("The sex differs."),
+    SEX_DIFFERS("The patients' recorded sex differs."),
     BIRTH_ORDER_DIFFERS("The birth order differs, as it does for twins.");
 
     private final String sentence;

@@ -28,8 +28,9 @@ public enum MatchEvidence {
     SAME_CITY(2, Kind.HOUSEHOLD, "The cities agree."),
     SAME_PHONE(9, Kind.HOUSEHOLD, "The phone numbers agree."),
     SAME_FAMILY_IDENTIFIER(9, Kind.HOUSEHOLD, IdentityReason.FAMILY_IDENTIFIER_SHARED),
-    SIMILAR_IDENTIFIER(6, Kind.DOUBT, "The identifiers of one system differ by a typing error, or are consecutive."),
-    DIFFERENT_IDENTIFIER(-3, Kind.DOUBT, "One system assigned different identifiers to the patients."),
+    SIMILAR_IDENTIFIER(
+            6, Kind.DOUBT, "The patients' identifiers in the same system are consecutive or differ by a typing error."),
+    DIFFERENT_IDENTIFIER(-3, Kind.DOUBT, "The patients have different identifiers in the same identifier system."),
     DIFFERENT_SEX(-6, Kind.DOUBT, IdentityReason.SEX_DIFFERS),
     DIFFERENT_BIRTH_ORDER(-4, Kind.DOUBT, IdentityReason.BIRTH_ORDER_DIFFERS),
     DIFFERENT_SUFFIX(-4, Kind.DOUBT, "The name suffixes differ, as they do for a parent and a child.");

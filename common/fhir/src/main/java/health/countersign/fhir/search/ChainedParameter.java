@@ -34,7 +34,7 @@ public record ChainedParameter(SearchParameter reference, boolean reverse, Map<S
             return Criterion.of(type, key, value).map(SearchFilter.class::cast);
         }
         if (links == MAX_LINKS) {
-            throw new SearchException("A chain can follow at most " + MAX_LINKS + " references.");
+            throw new SearchException("A chained parameter can follow at most " + MAX_LINKS + " references.");
         }
         return reverse ? reverse(type, key, value, links + 1) : forward(type, key, value, links + 1);
     }
@@ -42,7 +42,7 @@ public record ChainedParameter(SearchParameter reference, boolean reverse, Map<S
     private static Optional<SearchFilter> reverse(String type, String key, String value, int links) {
         String[] parts = key.split(":", HAS_PARTS);
         if (parts.length < HAS_PARTS) {
-            throw new SearchException("It must look like _has:Observation:patient:code.");
+            throw new SearchException("A reverse chain must have four parts, as in _has:Observation:patient:code.");
         }
         return SearchTable.r4()
                 .find(parts[1], parts[2])
@@ -59,7 +59,7 @@ public record ChainedParameter(SearchParameter reference, boolean reverse, Map<S
                     .filter(target -> reference.canTarget(target) && (first.length == 1 || first[1].equals(target)))
                     .toList();
             if (targets.size() > MAX_TYPES) {
-                throw new SearchException("'%s' leads to more than %d types. Name one, as in %1$s:%s."
+                throw new SearchException("'%s' can refer to more than %d resource types. Specify one, as in %1$s:%s."
                         .formatted(reference.name(), MAX_TYPES, targets.get(0)));
             }
             Map<String, SearchFilter> others = new HashMap<>();

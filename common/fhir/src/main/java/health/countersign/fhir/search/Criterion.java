@@ -41,14 +41,14 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
 
     private void check() {
         if (values.stream().anyMatch(String::isBlank)) {
-            throw new SearchException("'" + parameter.name() + "' has no value.");
+            throw new SearchException("'" + parameter.name() + "' has an empty value.");
         }
         if (modifier.equals(MISSING)) {
             if (!Set.of("true", "false").containsAll(values)) {
-                throw new SearchException("':missing' is true or false.");
+                throw new SearchException("The value for ':missing' must be true or false.");
             }
         } else if (!modifier.isEmpty() && !isModifierSupported()) {
-            throw new SearchException("'" + parameter.name() + "' is not searched for with this modifier.");
+            throw new SearchException("'" + parameter.name() + "' does not support this modifier.");
         } else if (parameter.kind() == SearchParamType.DATE) {
             values.forEach(DateCondition::of);
         } else if (parameter.kind() == SearchParamType.QUANTITY) {

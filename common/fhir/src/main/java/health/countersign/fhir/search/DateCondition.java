@@ -36,16 +36,16 @@ public record DateCondition(Prefix prefix, DateInterval interval) {
         return new DateCondition(
                 prefix,
                 DateInterval.of(date.replace(' ', '+'))
-                        .orElseThrow(() -> new SearchException(
-                                "A date looks like 2026-05-01, 2026-05 or 2026-05-01T10:00:00Z, with one of "
-                                        + prefixes() + " before it.")));
+                        .orElseThrow(() ->
+                                new SearchException("Invalid date. Expected a value such as 2026-05-01, 2026-05 or"
+                                        + " 2026-05-01T10:00:00Z, with an optional prefix (" + prefixes() + ").")));
     }
 
     private static Prefix prefix(String text) {
         try {
             return Prefix.valueOf(text.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException unknown) {
-            throw new SearchException("A date is compared by one of " + prefixes() + ".");
+            throw new SearchException("Unsupported date prefix. Use one of " + prefixes() + ".");
         }
     }
 

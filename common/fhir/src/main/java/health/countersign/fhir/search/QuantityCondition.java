@@ -29,9 +29,9 @@ record QuantityCondition(String prefix, BigDecimal number, String system, String
         // "+" arrives as a space if the caller did not escape it
         Matcher number = NUMBER.matcher(parts.get(0).replace(' ', '+'));
         if (!number.matches() || (parts.size() != 1 && parts.size() != PARTS_WITH_UNIT)) {
-            throw new SearchException(
-                    "A quantity looks like 5.4, 5.4||mg or 5.4|http://unitsofmeasure.org|mg, with one of"
-                            + " eq, ne, gt, lt, ge, le, sa, eb, ap before it.");
+            throw new SearchException("Invalid quantity. Expected a value such as 5.4, 5.4||mg or"
+                    + " 5.4|http://unitsofmeasure.org|mg, with an optional prefix (eq, ne, gt, lt, ge, le,"
+                    + " sa, eb, ap).");
         }
         IntFunction<String> part = index ->
                 index < parts.size() ? SearchValues.toStored(SearchValueSyntax.unescape(parts.get(index))) : "";

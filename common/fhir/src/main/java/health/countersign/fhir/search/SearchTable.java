@@ -64,7 +64,8 @@ public final class SearchTable {
     private static void add(Map<String, Map<String, SearchParameter>> types, String line) {
         String[] cells = line.strip().split(" +", -1);
         if (cells.length != CELLS && cells.length != CELLS + 1) {
-            throw new IllegalArgumentException("a row has " + CELLS + " cells, and its targets: " + line);
+            throw new IllegalArgumentException(
+                    "a search parameter row must have " + CELLS + " columns, plus optional targets: " + line);
         }
         SearchParameter parameter = new SearchParameter(
                 cells[1],

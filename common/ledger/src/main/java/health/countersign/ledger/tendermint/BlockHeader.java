@@ -74,7 +74,7 @@ public final class BlockHeader {
     private static long number(StrictObjectReader fields, String name, List<byte[]> items) {
         long value = fields.integer(name);
         if (value < 0) {
-            throw fields.malformed(name, "'" + name + "' is negative");
+            throw fields.malformed(name, "'" + name + "' must not be negative");
         }
         items.add(AminoBytes.uvarint(value));
         return value;

@@ -12,7 +12,8 @@ record BlockTime(long seconds, long nanos) {
 
     BlockTime {
         if (seconds < 0 || seconds > MAX_SECONDS || nanos < 0 || nanos >= NANOS_PER_SECOND) {
-            throw new IllegalArgumentException("a time is from 1970 to 9999");
+            throw new IllegalArgumentException(
+                    "a block or vote timestamp must be a valid time between the years 1970 and 9999");
         }
     }
 

@@ -23,7 +23,7 @@ public final class CommittedBlock {
         this.raw = List.copyOf(raw);
         this.results = List.copyOf(results);
         if (raw.size() != results.size()) {
-            throw new IllegalArgumentException("a block has a result for each transaction");
+            throw new IllegalArgumentException("a block must have exactly one result per transaction");
         }
         for (int i = 0; i < raw.size(); i++) {
             int position = i;

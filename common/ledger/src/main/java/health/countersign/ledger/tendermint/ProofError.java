@@ -9,18 +9,18 @@ import health.countersign.ledger.LedgerViolation;
 public enum ProofError {
     MISSING("missing", "there is no proof that the ledger's nodes committed the transaction"),
     UNREADABLE("unreadable", "the line is not a proof in canonical JSON"),
-    TRANSACTION("transaction", "the proof belongs to another transaction, or has it in an ambiguous form"),
-    BLOCK("block", "the pack has no readable block of the height that the proof names"),
-    CHAIN("chain", "the block belongs to another chain than the one that the consortium file names"),
-    HEIGHT("height", "the second header does not have the next height"),
-    LINK("link", "the second header does not have the hash of the first one"),
-    VALIDATORS("validators", "the block was signed by other validators than those that the consortium file names"),
-    VOTES("votes", "a validator's vote does not verify"),
-    POWER("power", "the votes do not have more than two thirds of the validators' power"),
-    DATA("data", "the block does not have the transaction at this place"),
-    RESULTS("results", "the next block does not have this result at this place"),
+    TRANSACTION("transaction", "the proof is for a different transaction, or encodes the transaction ambiguously"),
+    BLOCK("block", "the pack has no readable block at the height given in the proof"),
+    CHAIN("chain", "the block does not belong to the chain named in the consortium file"),
+    HEIGHT("height", "the proof's two block headers do not have consecutive heights"),
+    LINK("link", "the proof's second block header does not contain the hash of the first"),
+    VALIDATORS("validators", "the block's validators do not match those listed in the consortium file"),
+    VOTES("votes", "the signature on a validator's vote is invalid"),
+    POWER("power", "the votes for the block do not exceed two thirds of the validators' voting power"),
+    DATA("data", "the block does not contain the transaction at the index given in the proof"),
+    RESULTS("results", "the next block does not confirm the transaction's result at the index given in the proof"),
     REFUSED("refused", "the ledger's nodes rejected the transaction"),
-    SURPLUS("surplus", "there is a proof for a transaction that is missing");
+    SURPLUS("surplus", "the pack contains a proof for a transaction that is missing");
 
     private final String code;
     private final String description;

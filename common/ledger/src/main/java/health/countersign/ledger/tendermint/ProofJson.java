@@ -10,7 +10,7 @@ final class ProofJson {
     static List<?> tuple(Object tree, int size) {
         List<?> list = (List<?>) tree;
         if (list.size() != size) {
-            throw new IllegalArgumentException("a list of %d".formatted(size));
+            throw new IllegalArgumentException("expected a list of %d elements".formatted(size));
         }
         return list;
     }
@@ -18,14 +18,15 @@ final class ProofJson {
     /** Decodes lower-case hex digits. The string must encode exactly {@code length} bytes or be empty. */
     static byte[] hex(String hex, int length) {
         if (!hex.matches("[0-9a-f]*") || (!hex.isEmpty() && hex.length() != 2 * length)) {
-            throw new IllegalArgumentException("%d bytes in lower-case hexadecimal digits, or none".formatted(length));
+            throw new IllegalArgumentException(
+                    "expected %d bytes as lowercase hex digits, or an empty string".formatted(length));
         }
         return HexFormat.of().parseHex(hex);
     }
 
     static long nonNegative(long value) {
         if (value < 0) {
-            throw new IllegalArgumentException("a number that is not negative");
+            throw new IllegalArgumentException("expected a non-negative number");
         }
         return value;
     }

@@ -89,7 +89,7 @@ public final class TendermintNode {
                 .timeout(TIMEOUT.toMillis())
                 .send()
                 .recover(failure -> Future.failedFuture(
-                        new LedgerUnavailable("Tendermint at %s does not respond".formatted(rpc), failure)))
+                        new LedgerUnavailable("Tendermint at %s is not responding".formatted(rpc), failure)))
                 .compose(response -> vertx.executeBlocking(() -> result(path, response), false));
     }
 
@@ -97,7 +97,7 @@ public final class TendermintNode {
         Buffer body = response.body();
         Map<?, ?> result = parse(() -> RpcResponseParser.result(StrictJson.read(body.getBytes(), RESPONSE_LIMITS)));
         if (result == null) {
-            throw new LedgerUnavailable("Tendermint at %s has no %s".formatted(rpc, path), null);
+            throw new LedgerUnavailable("Tendermint at %s returned no result for %s".formatted(rpc, path), null);
         }
         return result;
     }
@@ -109,9 +109,9 @@ public final class TendermintNode {
                 | MalformedException
                 | IllegalArgumentException
                 | ClassCastException malformed) {
-            throw new LedgerUnavailable("cannot understand the response of Tendermint at %s".formatted(rpc), malformed);
+            throw new LedgerUnavailable("cannot parse the response from Tendermint at %s".formatted(rpc), malformed);
         } catch (NullPointerException missing) {
-            throw new LedgerUnavailable("the response of Tendermint at %s is incomplete".formatted(rpc), missing);
+            throw new LedgerUnavailable("the response from Tendermint at %s is incomplete".formatted(rpc), missing);
         }
     }
 }

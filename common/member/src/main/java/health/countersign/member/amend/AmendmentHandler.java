@@ -53,7 +53,7 @@ public final class AmendmentHandler {
     private final SealHandler seals;
     private final AmendmentTracker tracker;
     private final EpochRequestBackoff backoff = new EpochRequestBackoff();
-    private Future<EventReader> reader = Future.failedFuture("not joined yet");
+    private Future<EventReader> reader = Future.failedFuture("not subscribed to the consortium topic yet");
     private Future<?> reconciling = Future.succeededFuture();
     private boolean rerun;
 
@@ -113,7 +113,8 @@ public final class AmendmentHandler {
 
     private Future<EventReader> subscribe(boolean usable) {
         if (!usable || stopped) {
-            return Future.failedFuture("the topic does not exist, or this service may not read and write it");
+            return Future.failedFuture(
+                    "the consortium topic does not exist, or this service lacks the ACLs to read and write it");
         }
         return log.readAll("amendments", Set.of(new TopicLane(Topic.CONSORTIUM, 0)), new Listener())
                 .compose(opened -> opened.caughtUp()
@@ -132,8 +133,9 @@ public final class AmendmentHandler {
     }
 
     private static Problem topicUnavailable() {
-        return Problems.unavailable("Kafka is away, or this service may not use the topic " + Topic.CONSORTIUM.wire()
-                        + ". Its operator gives the rights with 'countersign topics create --rights'.")
+        return Problems.unavailable(
+                        "Kafka is unavailable, or this service lacks the ACLs for the topic " + Topic.CONSORTIUM.wire()
+                                + ". The Kafka operator can grant them with 'countersign topics create --rights'.")
                 .problem();
     }
 
@@ -178,7 +180,7 @@ public final class AmendmentHandler {
                 .compose(versions -> requestEpochs(versions).compose(v -> announce(versions)))
                 .onFailure(failure -> LOG.atInfo()
                         .addKeyValue("failure", failure.getClass().getSimpleName())
-                        .log("failed to ask for an epoch, or to tell of one; retrying later"));
+                        .log("failed to request or announce an epoch; retrying later"));
         reconciling.onComplete(done -> {
             if (rerun) {
                 work.run(this::reconcile);

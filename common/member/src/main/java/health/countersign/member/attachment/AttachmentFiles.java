@@ -75,7 +75,7 @@ public final class AttachmentFiles {
 
     /** Returns the error for a file larger than {@link Attachment#MAX_BYTES}. */
     public static ProblemException tooLarge() {
-        return Problems.tooLarge("A Binary can have at most 100 MiB.");
+        return Problems.tooLarge("The Binary exceeds the size limit of 100 MiB.");
     }
 
     /**
@@ -188,7 +188,7 @@ public final class AttachmentFiles {
         if (!(failure instanceof DamagedFileException || failure instanceof NoSuchFileException)) {
             return storeFailed(failure);
         }
-        LOG.atError().addKeyValue("file", file).log("the file of an attachment is damaged or gone; fetching it again");
+        LOG.atError().addKeyValue("file", file).log("an attachment file is corrupt or missing; fetching it again");
         return fetchAgain(file)
                 .compose(v -> Future.failedFuture(notYetAvailable().exception()));
     }
@@ -198,8 +198,8 @@ public final class AttachmentFiles {
         return Problem.of(
                         503,
                         "attachment-missing",
-                        "Attachment not here yet",
-                        "This service has no good copy of the file, and is fetching one. Try again.")
+                        "Attachment not available yet",
+                        "This service does not have an intact copy of the file and is fetching one. Try again.")
                 .asRetryable();
     }
 
@@ -233,8 +233,8 @@ public final class AttachmentFiles {
         if (!(failure instanceof IOException)) {
             return Future.failedFuture(failure);
         }
-        LOG.atWarn().addKeyValue("failure", failure.toString()).log("failed to keep or read the file of an attachment");
-        return Future.failedFuture(Problems.unavailable("The store of attachments fails. Try again later."));
+        LOG.atWarn().addKeyValue("failure", failure.toString()).log("failed to store or read an attachment file");
+        return Future.failedFuture(Problems.unavailable("The attachment storage is unavailable. Try again later."));
     }
 
     private Future<Void> run(IORunnable step) {

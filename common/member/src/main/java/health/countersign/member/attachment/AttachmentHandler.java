@@ -125,7 +125,8 @@ public final class AttachmentHandler {
     private Future<State> fetch(Row row) {
         return work.read(session -> sources(session, row))
                 .compose(sources -> {
-                    Future<Void> fetched = Future.failedFuture("'auth.outbound.services' names no other reader of it");
+                    Future<Void> fetched = Future.failedFuture(
+                            "'auth.outbound.services' lists no other organization that can read the file");
                     for (OrganizationId source : sources) {
                         fetched = fetched.recover(failure -> fetch(row.attachment(), source));
                     }
@@ -133,7 +134,8 @@ public final class AttachmentHandler {
                 })
                 .compose(v -> files.check(row.attachment()))
                 .compose(state -> state == State.WANTED
-                        ? Future.failedFuture("the store did not keep it")
+                        ? Future.failedFuture(
+                                "the file is missing or corrupt in the attachment storage after the download")
                         : Future.succeededFuture(state));
     }
 
@@ -200,7 +202,7 @@ public final class AttachmentHandler {
         LOG.atWarn()
                 .addKeyValue("change", row.change())
                 .addKeyValue("failure", OutboundClient.truncate(String.valueOf(failure.getMessage())))
-                .log("failed to fetch the file of an attachment; retrying later");
+                .log("failed to fetch an attachment file; retrying later");
         return work.update(session -> new AttachmentTable(session)
                 .postpone(row, context.clock().instant().plusSeconds(1L << Math.min(row.tries(), MAX_DOUBLINGS))));
     }
@@ -215,6 +217,6 @@ public final class AttachmentHandler {
     }
 
     private static void logFailure(Throwable failure) {
-        PeriodicTasks.logFailure("see to attachments", failure);
+        PeriodicTasks.logFailure("process attachments", failure);
     }
 }

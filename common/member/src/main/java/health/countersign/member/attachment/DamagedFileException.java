@@ -5,6 +5,6 @@ import java.io.IOException;
 /** Thrown if bytes do not match the file that was expected. */
 final class DamagedFileException extends IOException {
     DamagedFileException() {
-        super("the bytes are not those of the file");
+        super("the attachment file is corrupt: its bytes do not match the expected content");
     }
 }

@@ -47,7 +47,7 @@ final class FileCipher {
         try {
             return nextCipher(Cipher.ENCRYPT_MODE).doFinal(plain);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES-GCM", e);
+            throw new IllegalStateException("AES-GCM encryption failed unexpectedly", e);
         }
     }
 
@@ -68,7 +68,7 @@ final class FileCipher {
         } catch (AEADBadTagException changed) {
             throw new DamagedFileException();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES-GCM", e);
+            throw new IllegalStateException("AES-GCM decryption failed unexpectedly", e);
         }
     }
 

@@ -33,7 +33,7 @@ record S3ObjectEraser(S3Client client, String bucket) {
         // Each listing is the first page of the remaining versions, and the last one confirms the deletion.
         for (List<String> page = versions(key, versioned); !page.isEmpty(); page = versions(key, true)) {
             if (deleted.containsAll(page)) {
-                throw new VersionsRemainException(bucket, "the server still lists versions after deleting them");
+                throw new VersionsRemainException(bucket, "the server still lists versions that were deleted");
             }
             for (String version : page) {
                 deleteVersion(key, version);

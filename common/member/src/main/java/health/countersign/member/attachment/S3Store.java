@@ -61,7 +61,8 @@ final class S3Store implements FileStore {
                         request -> request.bucket(bucket).key(name.hex()), RequestBody.fromFile(scratch)));
         try (InputStream stored = read(name)) {
             if (!Sha256Accumulator.of(stored).equals(name)) {
-                throw new IOException("the S3 server gives back other bytes than it was given");
+                throw new IOException(
+                        "upload verification failed: the S3 server returned different bytes than were uploaded");
             }
         }
     }

@@ -26,7 +26,7 @@ public final class Sha256Accumulator {
                     ? MessageDigest.getInstance(ALGORITHM, NATIVE_PROVIDER.get())
                     : MessageDigest.getInstance(ALGORITHM);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("this JVM does not provide SHA-256", e);
         }
     }
 

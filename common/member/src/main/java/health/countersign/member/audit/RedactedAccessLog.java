@@ -57,7 +57,8 @@ public record RedactedAccessLog(List<RedactedAccessRecord> reads, long earlier) 
             return new RedactedAccessLog(
                     reads.stream().map(RedactedAccessLog::read).toList(), earlier);
         }
-        throw new IllegalArgumentException("no list of reads");
+        throw new IllegalArgumentException(
+                "expected an object with a 'reads' array and a non-negative 'earlier' count");
     }
 
     private static RedactedAccessRecord read(Object tree) {
@@ -69,7 +70,7 @@ public record RedactedAccessLog(List<RedactedAccessRecord> reads, long earlier) 
                     new OrganizationId(organization),
                     Optional.ofNullable(read.get("purpose")).map(purpose -> PurposeOfUse.code(purpose.toString())));
         }
-        throw new IllegalArgumentException("no read");
+        throw new IllegalArgumentException("expected each element of 'reads' to have 'at' and 'organization'");
     }
 
     /** Returns the JSON representation for API callers. */

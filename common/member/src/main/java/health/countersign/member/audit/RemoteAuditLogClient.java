@@ -43,18 +43,20 @@ public final class RemoteAuditLogClient {
                 .map(outboundClient -> outboundClient
                         .get(service, path, Map.of("x-purpose-of-use", PATIENT_REQUEST))
                         .compose(RemoteAuditLogClient::read))
-                .orElseGet(() -> Future.failedFuture("'auth.outbound.services' does not name its service"));
+                .orElseGet(() ->
+                        Future.failedFuture("the organization's service is not listed in 'auth.outbound.services'"));
     }
 
     private static Future<RedactedAccessLog> read(Reply reply) {
         if (reply.status() != 200) {
-            return Future.failedFuture("its service returned HTTP status " + reply.status());
+            return Future.failedFuture("the organization's service returned HTTP status " + reply.status());
         }
         try {
             return Future.succeededFuture(
                     RedactedAccessLog.of(StrictJson.read(reply.body().getBytes(), LIMITS)));
         } catch (MalformedJsonException | IllegalArgumentException e) {
-            return Future.failedFuture("its service returned no list of reads: " + e.getMessage());
+            return Future.failedFuture(
+                    "the organization's service returned a malformed audit log page: " + e.getMessage());
         }
     }
 }

@@ -73,8 +73,9 @@ record ClaimCareResolver(Session session) {
             throw new ProblemException(
                     409,
                     "care-on-two-cards",
-                    "Care on two cards",
-                    "The claims bill care on two cards of the patient. Send a claim for each.");
+                    "Billed care spans two cards",
+                    "The claims bill for care recorded on two different cards of the patient."
+                            + " Submit a separate claim for each card.");
         }
         return cited.stream().findFirst().orElse(claims.card());
     }

@@ -96,7 +96,7 @@ public final class ClaimCitations {
     public Future<List<BillableVisit>> visits(CardId card, VisitQuery query, Optional<String> purpose) {
         return store.read(session -> authors(session, card)).compose(authors -> {
             Future<List<BillableVisit>> found =
-                    Future.failedFuture("'auth.outbound.services' has no service of an organization that reads them");
+                    Future.failedFuture("'auth.outbound.services' lists no organization that can read the visits");
             for (OrganizationId author : authors) {
                 if (remote.filter(client -> client.hasEndpoint(author)).isPresent()) {
                     found = found.recover(failure -> remote.orElseThrow().visits(author, card, query, purpose));
@@ -105,8 +105,8 @@ public final class ClaimCitations {
             return found.recover(failure -> Future.failedFuture(new ProblemException(
                             503,
                             "citation-missing",
-                            "Citation of the billed care missing",
-                            "The visits cannot be looked for: %s. Try again.".formatted(failure.getMessage()))
+                            "Missing citation for the billed care",
+                            "Cannot search for visits: %s. Try again.".formatted(failure.getMessage()))
                     .asRetryable()));
         });
     }
@@ -192,13 +192,14 @@ public final class ClaimCitations {
 
     private static Problem problem(FhirReference reference, String pointer, Optional<CitationResponse> response) {
         boolean unavailable = response.map(CitationResponse::unavailable).orElse(false);
-        String cause = response.map(answer -> answer.by() + " responded: " + answer.cause())
-                .orElse("'auth.outbound.services' has no service of an organization that can read it");
+        String cause = response.map(answer -> "the request to " + answer.by() + " failed (" + answer.cause() + ")")
+                .orElse("'auth.outbound.services' lists no organization that can read it");
         Problem problem = Problem.of(
                         unavailable ? 503 : 409,
                         "citation-missing",
-                        "Citation of the billed care missing",
-                        "The care at %s cannot be cited: %s. Try again, or add the citation to 'citations'."
+                        "Missing citation for the billed care",
+                        ("Cannot cite the billed care referenced at %s: %s."
+                                        + " Try again, or add the citation to 'citations'.")
                                 .formatted(pointer, cause))
                 .with(Map.of("reference", reference.text()));
         return unavailable ? problem.asRetryable() : problem;

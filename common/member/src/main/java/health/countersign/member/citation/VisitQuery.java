@@ -41,7 +41,8 @@ public record VisitQuery(
         if ((query.providers.isEmpty() && query.author.isEmpty())
                 || query.providers.size() > MAX_PROVIDERS
                 || !query.providers.stream().allMatch(provider -> provider.matches("[^|]+\\|.+"))) {
-            throw Problems.malformed("Name an 'author', or 1 to " + MAX_PROVIDERS + " 'provider' as system|value.");
+            throw Problems.malformed(
+                    "Specify 'author', or 1 to " + MAX_PROVIDERS + " 'provider' parameters in the form system|value.");
         }
         return query;
     }
@@ -57,8 +58,9 @@ public record VisitQuery(
                     Optional.ofNullable(parameters.get("author")).map(OrganizationId::new),
                     Optional.ofNullable(parameters.get("number")));
         } catch (DateTimeException | IllegalArgumentException e) {
-            throw Problems.malformed("'from' and 'to' must be days such as 2026-03-09, 'zone' a time zone such as"
-                    + " America/Chicago, and 'author' the id of an organization.");
+            throw Problems.malformed(
+                    "'from' and 'to' must be dates such as 2026-03-09, 'zone' must be a time zone such as"
+                            + " America/Chicago, and 'author' must be an organization id.");
         }
     }
 

@@ -41,10 +41,10 @@ public final class PatientQueryClient {
     private Future<PatientQueryResult> ask(OrganizationId member, PatientQuery query) {
         return client.filter(outbound -> outbound.hasEndpoint(member))
                 .map(outbound -> outbound.post(member, PATH, Buffer.buffer(query.body())))
-                .orElseGet(() -> Future.failedFuture("'auth.outbound.services' does not name its service"))
+                .orElseGet(() -> Future.failedFuture("the member's service is not listed in 'auth.outbound.services'"))
                 .compose(reply -> reply.status() == 200
                         ? parse(member, reply.body())
-                        : Future.failedFuture("its service returned HTTP status " + reply.status()));
+                        : Future.failedFuture("the member's service returned HTTP status " + reply.status()));
     }
 
     /**
@@ -53,7 +53,7 @@ public final class PatientQueryClient {
     private static Future<PatientQueryResult> parse(OrganizationId member, Buffer response) {
         return Future.succeededFuture(response)
                 .map(body -> PatientQueryResult.parse(member, body.toJsonObject()))
-                .recover(failure -> Future.failedFuture("its service returned a malformed response"));
+                .recover(failure -> Future.failedFuture("the member's service returned a malformed response"));
     }
 
     private static PatientQueryResult unanswered(OrganizationId member, Throwable failure) {

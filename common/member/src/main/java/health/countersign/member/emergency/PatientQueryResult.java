@@ -84,7 +84,8 @@ public record PatientQueryResult(List<CardId> cards, boolean ambiguous, List<Org
         JsonObject response = JsonObject.of(OUTCOME, outcome());
         cards.stream().findFirst().ifPresent(card -> response.put("card", card.value()));
         List<String> members = unanswered.stream().map(OrganizationId::value).toList();
-        String gap = " These members did not respond in full and may know the patient: %s. Try again, or call them."
+        String gap = (" These organizations could not be searched completely and may know the patient: %s."
+                        + " Try again, or call them.")
                 .formatted(String.join(", ", members));
         return response.put("unanswered", new JsonArray(members))
                 .put("detail", detail() + (members.isEmpty() ? "" : gap));

@@ -34,15 +34,15 @@ public final class RemoteEmergencyAccessClient {
             return Future.failedFuture(new ProblemException(
                             502,
                             "no-answer",
-                            "No party answered",
-                            "No party of the card has opened it. Try again, or call one of them.")
+                            "No party granted access",
+                            "None of the card's parties granted emergency access. Try again, or call one of them.")
                     .asRetryable());
         }
         return ask(parties.get(0), card, reason).recover(failure -> {
             LOG.atWarn()
                     .addKeyValue("organization", parties.get(0))
                     .addKeyValue("cause", failure.getMessage())
-                    .log("another organization did not open a card in an emergency");
+                    .log("failed to obtain emergency access to a card from one of its parties");
             return ask(parties.subList(1, parties.size()), card, reason);
         });
     }
@@ -53,10 +53,10 @@ public final class RemoteEmergencyAccessClient {
                         party,
                         "/v1/cards/%s/emergency".formatted(card),
                         JsonObject.of("reason", reason).toBuffer()))
-                .orElseGet(() -> Future.failedFuture("'auth.outbound.services' does not name its service"))
+                .orElseGet(() -> Future.failedFuture("the party's service is not listed in 'auth.outbound.services'"))
                 .compose(reply -> reply.status() == 202
                         ? Future.succeededFuture(reply.body().toJsonObject())
-                        : Future.failedFuture("its service returned HTTP status " + reply.status()))
+                        : Future.failedFuture("the party's service returned HTTP status " + reply.status()))
                 .map(response -> EmergencyAccess.response(
                         card, new ChangeId(response.getString("change")), Instant.parse(response.getString("until"))));
     }

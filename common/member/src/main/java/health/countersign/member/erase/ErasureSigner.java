@@ -72,7 +72,10 @@ public record ErasureSigner(LocalMember self, Session session) {
         Header header = header(epoch, card, section, parties, now);
         if (!epoch.canApprove(header)) {
             throw new ProblemException(
-                    422, "policy-unsatisfiable", "Policy cannot be satisfied", "No other member holds this.");
+                    422,
+                    "policy-unsatisfiable",
+                    "Policy cannot be satisfied",
+                    "No other member holds this data, so nobody can approve the erasure.");
         }
         Proposal proposal = new Proposal(header, self.sign(own, Proposal.signedBytes(header)));
         byte[] record = EventCodec.encode(List.of(new Event.ProposalSubmitted(proposal, EMPTY, List.of())));
@@ -119,7 +122,10 @@ public record ErasureSigner(LocalMember self, Session session) {
                 touches.current(card, TouchKey.structural(card, TouchKey.CARD)).orElseThrow());
         requires.add(touches.current(card, TouchKey.structural(card, TouchKey.keys(section)))
                 .orElseThrow(() -> new ProblemException(
-                        422, "nothing-to-erase", "Nothing to erase", "Nobody has written there.")));
+                        422,
+                        "nothing-to-erase",
+                        "Nothing to erase",
+                        "No data has been written to this section of the card.")));
         new Erasures(session).of(card).forEach(earlier -> requires.add(earlier.change()));
         TouchKey key = TouchKey.structural(card, TouchKey.erasure(section));
         boolean whole = section == Section.IDENTITY;
@@ -155,18 +161,26 @@ public record ErasureSigner(LocalMember self, Session session) {
         Header header = stored.header();
         Epoch epoch = self.epochContext(session, self.lane(header.card())).epoch();
         if (header.author().equals(self.id()) || !epoch.holders(header).contains(self.id())) {
-            throw Problems.forbidden("Only the other holders answer an erasure. Its author can withdraw it.");
+            throw Problems.forbidden("Only the other holders of the data can respond to an erasure request."
+                    + " Its author can withdraw it.");
         }
         ReviewResponse response = signResponse(ProposalSigner.keys(self, epoch), stored, keepUntil);
         Optional<ReviewResponse> existing = new ReviewResponseTable(session).own(change);
         if (existing.isPresent()) {
             return existing.filter(response::equals)
                     .orElseThrow(() -> new ProblemException(
-                            409, "already-answered", "Already answered", "An answer cannot be changed."));
+                            409,
+                            "already-answered",
+                            "Already responded",
+                            "This organization has already responded to the erasure request and"
+                                    + " cannot change its response."));
         }
         if (stored.state().isFinal()) {
             throw new ProblemException(
-                    409, "already-decided", "Already decided", "The erasure has ended. Its report says how.");
+                    409,
+                    "already-decided",
+                    "Already decided",
+                    "The erasure request has already been decided. See its report for the outcome.");
         }
         if (keepUntil.isEmpty()) {
             requireAllAsked(header);
@@ -183,8 +197,10 @@ public record ErasureSigner(LocalMember self, Session session) {
             throw new ProblemException(
                     409,
                     "holders-missing",
-                    "Holders are not asked",
-                    "The erasure does not ask %s. Its author must propose it again.".formatted(missing));
+                    "Erasure omits data holders",
+                    ("The erasure request does not include these holders of the data: %s."
+                                    + " Its author must submit a new request.")
+                            .formatted(missing));
         }
     }
 

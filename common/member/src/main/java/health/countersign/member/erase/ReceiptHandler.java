@@ -47,7 +47,7 @@ public final class ReceiptHandler {
     }
 
     public void start(PeriodicTasks periodicTasks) {
-        periodicTasks.every(Duration.ofSeconds(3), "finish an erasure, or to send its receipt", this::poll);
+        periodicTasks.every(Duration.ofSeconds(3), "complete an erasure or send its receipt", this::poll);
     }
 
     /** Schedules all of this organization's receipts to be sent again. */

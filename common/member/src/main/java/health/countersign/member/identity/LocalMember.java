@@ -55,7 +55,8 @@ public final class LocalMember {
         this.signatures = new CachingSignatureVerifier(verifier, SIGNATURE_CACHE_SIZE);
         this.verifier = new LedgerVerifier(consortium, signatures);
         if (consortium.document().organization(id).isPresent() && keys(epoch()).isEmpty() && !keys.hasRotatedKeys()) {
-            throw new IllegalArgumentException("the keys of " + id + " are not the ones in the consortium document");
+            throw new IllegalArgumentException(
+                    "the keys of " + id + " do not match its public keys in the consortium document");
         }
     }
 

@@ -149,7 +149,7 @@ record KeyRecoveryReceiver(LocalMember self, Session session) {
                     .addKeyValue("card", requestKey.card())
                     .addKeyValue("section", requestKey.section())
                     .addKeyValue("organization", received.section().wrapper())
-                    .log("another reader gave keys that are not those of the section; asking again");
+                    .log("received keys from another reader that do not match the section; requesting them again");
             return;
         }
         new SectionKeyTable(session)

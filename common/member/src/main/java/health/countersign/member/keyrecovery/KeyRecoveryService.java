@@ -91,7 +91,7 @@ public final class KeyRecoveryService {
         polling = (consumer == null ? join() : sendRequest())
                 .onFailure(failure -> LOG.atInfo()
                         .addKeyValue("failure", failure.getClass().getSimpleName())
-                        .log("failed to ask for missing keys; retrying later"));
+                        .log("failed to request missing keys; retrying later"));
     }
 
     private Future<?> join() {
@@ -106,8 +106,9 @@ public final class KeyRecoveryService {
         }
         LOG.atWarn()
                 .addKeyValue("topic", Topic.KEYS.wire())
-                .log("missing keys and contents cannot be asked for or given: the topic does not exist, or this service"
-                        + " may not read and write it; the operator must run './countersign topics create --rights'");
+                .log("cannot request or share missing keys and contents: the topic does not exist, or"
+                        + " this service lacks the ACLs to read and write it;"
+                        + " the operator must run './countersign topics create --rights'");
         return Future.succeededFuture();
     }
 
@@ -126,7 +127,7 @@ public final class KeyRecoveryService {
                 .addKeyValue("card", request.card())
                 .addKeyValue("section", request.section())
                 .addKeyValue("contents", request.contents().size())
-                .log("asking other readers for missing keys or contents");
+                .log("requesting missing keys or contents from other readers");
         return log.append(
                 Topic.KEYS,
                 self.lane(request.card()),
@@ -195,7 +196,7 @@ public final class KeyRecoveryService {
             respond(request)
                     .onFailure(failure -> LOG.atInfo()
                             .addKeyValue("failure", failure.getClass().getSimpleName())
-                            .log("failed to give keys to another reader, who will ask again"));
+                            .log("failed to send keys to another reader; that reader will request them again"));
         }));
     }
 

@@ -71,7 +71,8 @@ public record IdentityDecisions(LocalMember self, Session session) {
         SubmissionAuthorizer.requireWriter(self, self.epoch(), Section.IDENTITY, parties);
         return new JoinedCards(session)
                 .patient(card)
-                .orElseThrow(() -> Problems.unavailable("The Patient of card " + card + " has not arrived yet."));
+                .orElseThrow(() ->
+                        Problems.unavailable("This service has not received the Patient of card " + card + " yet."));
     }
 
     private boolean isOwnUnconfirmedLink(CardId one, CardId other) {

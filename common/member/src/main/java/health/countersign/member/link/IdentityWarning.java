@@ -4,15 +4,15 @@ import java.util.Locale;
 
 /** A reason why a person's record may be incomplete or mixed. The messages never reveal who the other person is. */
 public enum IdentityWarning {
-    LINKED_CARD_UNAVAILABLE("This record is linked to another record of the same person that is not available here."
+    LINKED_CARD_UNAVAILABLE("This record is linked to another record of the same person that is not available at this"
+            + " organization. Entries, including allergies, may be missing."),
+    LINK_UNCONFIRMED("This record is linked to another record with conflicting patient details. The other record"
+            + " is not shown until another party confirms the link."
             + " Entries, including allergies, may be missing."),
-    LINK_UNCONFIRMED(
-            "This record is linked to another record whose patient details contradict it. The other record is not"
-                    + " shown until another party confirms the link. Entries, including allergies, may be missing."),
-    LINK_CONTRADICTORY("This record combines linked records whose patient details contradict each other."
-            + " Some entries may belong to another person. The link needs a review."),
-    POSSIBLY_SAME_PERSON("Another record may belong to the same person, and nobody has decided yet whether it does."
-            + " Entries, including allergies, may be missing.");
+    LINK_CONTRADICTORY("This record combines linked records with conflicting patient details."
+            + " Some entries may belong to another person. The link must be reviewed."),
+    POSSIBLY_SAME_PERSON("Another record may belong to the same person; this possible duplicate has not been reviewed"
+            + " yet. Entries, including allergies, may be missing.");
 
     private final String message;
 

@@ -61,7 +61,7 @@ public record ReviewQueue(Session session) {
             String[] parts = text.split("\\.", -1);
             boolean inLinks = text.startsWith(LINKS);
             if (!(inLinks || text.startsWith(DUPLICATES)) || parts.length != (inLinks ? 2 : 3)) {
-                throw new IllegalArgumentException("not a position in the review queue");
+                throw new IllegalArgumentException("invalid position in the review queue");
             }
             return new Position(
                     inLinks, Stream.of(parts).skip(1).map(CardId::new).toList());

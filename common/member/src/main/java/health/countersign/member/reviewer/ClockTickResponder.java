@@ -39,7 +39,8 @@ public record ClockTickResponder(OrganizationId self, EventLog log) {
                     LOG.atDebug()
                             .addKeyValue("lane", poll.lane())
                             .setCause(failure)
-                            .log("failed to read the time of the event log");
+                            .log("failed to append a clock tick to the event log;"
+                                    + " the validator will request it again");
                     return Future.succeededFuture();
                 });
     }

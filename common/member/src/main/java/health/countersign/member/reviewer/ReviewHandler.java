@@ -57,7 +57,8 @@ public record ReviewHandler(
     /** Starts reviewing deferred proposals once the content that they wait for has arrived. */
     public void start(PeriodicTasks periodicTasks) {
         store.check(reviewer::deferUnanswered)
-                .onFailure(failure -> PeriodicTasks.logFailure("list unanswered proposals", failure));
+                .onFailure(failure ->
+                        PeriodicTasks.logFailure("list the proposals that await this organization's review", failure));
         periodicTasks.every(
                 RESUME_INTERVAL,
                 "review deferred proposals",

@@ -152,8 +152,8 @@ record Dependencies(LocalMember self, Session session, StoredCard card, Submissi
             throw new ProblemException(
                     422,
                     "base-untouched",
-                    "'bases' names an untouched entry",
-                    "'bases' must name only entries and facts that the change touches.");
+                    "'bases' lists an entry outside the change",
+                    "'bases' may list only entries and facts that the change touches.");
         }
     }
 
@@ -223,13 +223,13 @@ record Dependencies(LocalMember self, Session session, StoredCard card, Submissi
 
     private static Problem baseMissing(List<Version> unseen) {
         Version version = unseen.get(0);
-        String detail =
-                "The card already has an entry with the type and id of entry %d. %s wrote its current version, %s."
-                        + " To correct it, name that version in 'bases'. If yours is a new entry, change its id.";
+        String detail = "The card already has an entry with the same type and id as entry %d. %s wrote its"
+                + " current version, %s. To update that entry, specify that version in 'bases'."
+                + " If your entry is new, give it a different id.";
         return Problem.of(
                         409,
                         "base-missing",
-                        "Entry of another organization",
+                        "Entry was written by another organization",
                         detail.formatted(version.index(), version.author(), version.change()))
                 .with(Map.of("current", unseen.stream().map(Version::members).toList()));
     }

@@ -25,6 +25,7 @@ final class DependencyPendingException extends RuntimeException {
 
     /** Creates the exception for an unresolved reference. Its target may still arrive, or may not be on any card. */
     static DependencyPendingException reference(String pointer) {
-        return new DependencyPendingException("no entry at " + pointer, Optional.empty());
+        return new DependencyPendingException(
+                "the reference at " + pointer + " does not resolve to an entry", Optional.empty());
     }
 }

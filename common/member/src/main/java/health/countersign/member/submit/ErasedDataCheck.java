@@ -88,8 +88,8 @@ public record ErasedDataCheck(Session session) {
                 422,
                 "patient-erased",
                 "Patient was erased",
-                "The record of this patient was erased. Remove the patient from the sending system. If the patient"
-                        + " has returned, or this is another person," + HOW_TO_DECLARE);
+                "This patient's record was erased. Remove the patient from the sending system."
+                        + " If the patient has returned, or this is a different person," + HOW_TO_DECLARE);
     }
 
     private static ProblemException entryErased(String entry) {
@@ -97,7 +97,7 @@ public record ErasedDataCheck(Session session) {
                 422,
                 "entry-erased",
                 "Entry was erased",
-                entry + " was erased from this patient's record. Remove it from the sending system. If it was"
-                        + " collected anew," + HOW_TO_DECLARE);
+                entry + " was erased from this patient's record. Remove it from the sending system."
+                        + " If the data was collected again," + HOW_TO_DECLARE);
     }
 }

@@ -36,7 +36,7 @@ public final class HandoverReader {
         StrictObjectReader fields = StrictObjectReader.of(SubmissionReader.read(body));
         List<OrganizationId> parties = fields.values("parties", OrganizationId::new);
         if (parties.isEmpty()) {
-            throw fields.malformed("parties", "'parties' must name an organization");
+            throw fields.malformed("parties", "'parties' must list at least one organization");
         }
         Handover handover = new Handover(List.copyOf(new TreeSet<>(parties)), fields.bool("history"));
         String reason = fields.has("reason") ? fields.string("reason") : "";

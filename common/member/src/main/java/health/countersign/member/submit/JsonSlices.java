@@ -30,13 +30,13 @@ public final class JsonSlices {
     public static Map<String, byte[]> fields(byte[] json) {
         Map<String, byte[]> fields = new LinkedHashMap<>();
         try (JsonParser parser = FACTORY.createParser(json)) {
-            require(parser.nextToken() == JsonToken.START_OBJECT, "must be an object");
+            require(parser.nextToken() == JsonToken.START_OBJECT, "expected a JSON object");
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 String name = parser.currentName();
                 parser.nextToken();
                 fields.put(name, value(parser, json));
             }
-            require(parser.nextToken() == null, "the JSON has trailing content");
+            require(parser.nextToken() == null, "unexpected content after the JSON object");
         } catch (IOException e) {
             throw new MalformedException("", "the body is not valid JSON");
         }
@@ -47,7 +47,7 @@ public final class JsonSlices {
     public static List<byte[]> elements(byte[] json) {
         List<byte[]> elements = new ArrayList<>();
         try (JsonParser parser = FACTORY.createParser(json)) {
-            require(parser.nextToken() == JsonToken.START_ARRAY, "must be a list");
+            require(parser.nextToken() == JsonToken.START_ARRAY, "expected a JSON array");
             while (parser.nextToken() != JsonToken.END_ARRAY) {
                 elements.add(value(parser, json));
             }

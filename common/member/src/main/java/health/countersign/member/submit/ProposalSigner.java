@@ -88,8 +88,8 @@ public record ProposalSigner(
                     422,
                     "change-malformed",
                     "Invalid change",
-                    "A change must have 1 to 250 entries, touch at most 256 entries and facts, each once,"
-                            + " and have a reason of at most 2,000 characters.");
+                    "A change must have 1 to 250 entries and a reason of at most 2,000 characters."
+                            + " It can touch at most 256 entries and facts, with no duplicates.");
         }
     }
 
@@ -178,7 +178,8 @@ public record ProposalSigner(
         }
         return self.keys(epoch)
                 .orElseThrow(() -> Problems.unavailable(
-                        "This service does not have the keys that the consortium names for " + self.id() + "."));
+                        "This service does not have the keys that the consortium document lists for " + self.id()
+                                + "."));
     }
 
     /**

@@ -14,7 +14,7 @@ public enum Registration {
      */
     public static Registration parse(String value) {
         if (!value.equals("new")) {
-            throw new IllegalArgumentException("the only registration that can be declared is 'new'");
+            throw new IllegalArgumentException("'registration' must be 'new' if it is specified");
         }
         return NEW;
     }

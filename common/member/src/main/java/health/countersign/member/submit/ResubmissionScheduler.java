@@ -37,7 +37,7 @@ public final class ResubmissionScheduler {
     }
 
     public void start(PeriodicTasks periodicTasks) {
-        periodicTasks.every(POLL_INTERVAL, "repeat expired proposals", this::poll);
+        periodicTasks.every(POLL_INTERVAL, "resubmit expired proposals", this::poll);
     }
 
     private Future<?> poll() {

@@ -94,7 +94,7 @@ public final class Retransmitter {
                                 resend(due(messages, own, resendLanes)).map(messages)))
                 .onFailure(failure -> truncatedLanes.addAll(resendLanes))
                 .compose(this::removeSettled)
-                .onFailure(failure -> PeriodicTasks.logFailure("send again what is undecided", failure));
+                .onFailure(failure -> PeriodicTasks.logFailure("resend undecided messages", failure));
     }
 
     /**

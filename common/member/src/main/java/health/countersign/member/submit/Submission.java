@@ -51,7 +51,7 @@ public record Submission(
         bases = Map.copyOf(bases);
         requires = Set.copyOf(requires);
         if (deadline.isNegative() || deadline.isZero() || deadline.compareTo(Header.MAX_DEADLINE) > 0) {
-            throw new IllegalArgumentException("a deadline must be within 30 days");
+            throw new IllegalArgumentException("the deadline must be positive and at most 30 days");
         }
     }
 

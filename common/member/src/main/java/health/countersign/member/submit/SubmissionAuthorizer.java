@@ -36,7 +36,7 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
         try {
             epoch.resolve(section, parties, self.id());
         } catch (UnsatisfiablePolicyException e) {
-            throw unsatisfiable("The parties of this card cannot endorse a change of section " + section + ": "
+            throw unsatisfiable("The parties of this card cannot endorse a change to the " + section + " section: "
                     + e.getMessage() + ".");
         }
         submission.handover().ifPresent(handover -> require(session, submission.card(), handover));
@@ -49,22 +49,24 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
             throw new ProblemException(
                     422,
                     "amendment-missing",
-                    "Not switched on",
-                    "This is possible once the consortium has made its first amendment.");
+                    "Protocol feature not enabled",
+                    "This operation requires a protocol feature that the consortium has not enabled yet."
+                            + " The consortium's first amendment enables it.");
         }
     }
 
     /** Rejects the request unless the organization is a party and has a role that writes the section. */
     public static void requireWriter(LocalMember self, Epoch epoch, Section section, Parties parties) {
         if (!epoch.document().writes(self.id(), section) || !epoch.isParty(parties, self.id())) {
-            throw Problems.forbidden(self.id() + " may not write section " + section + " of this card.");
+            throw Problems.forbidden(
+                    self.id() + " is not allowed to write to the " + section + " section of this card.");
         }
     }
 
     /** Rejects the request if the whole card is erased. */
     public static void requireNotErased(Session session, CardId card) {
         if (new Erasures(session).of(card).stream().anyMatch(Erasures.LatestErasure::wholeCard)) {
-            throw new ProblemException(410, "card-erased", "Card erased", "The card is erased. Open a new one.");
+            throw new ProblemException(410, "card-erased", "Card erased", "The card has been erased. Open a new card.");
         }
     }
 
@@ -75,21 +77,23 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
                     422,
                     "card-not-opened",
                     "Card cannot be opened",
-                    "The first change must have entries of section identity, and all parties must be members.");
+                    "To open a card, its first change must contain entries of the identity section, and"
+                            + " all parties must be consortium members.");
         }
         return parties.equals(Parties.ALL) ? DefaultParties.of(epoch, self.id(), submission.resources()) : parties;
     }
 
     private void require(Session session, CardId card, Handover handover) {
         if (!epoch.allows(ProtocolFeature.HANDOVER)) {
-            throw notHandedOver("The parties of a card can change once the consortium has made its first amendment.");
+            throw notHandedOver(
+                    "The parties of a card cannot be changed until the consortium has adopted its first amendment.");
         }
         if (!epoch.members().containsAll(handover.parties())) {
-            throw notHandedOver("All parties must be members.");
+            throw notHandedOver("All parties must be consortium members.");
         }
         if (!epoch.canBeWritten(Section.IDENTITY, Parties.of(handover.parties()))) {
-            throw unsatisfiable(
-                    "These parties could not endorse a change of section identity, and so never hand the card on.");
+            throw unsatisfiable("The new parties could not endorse a change to the identity section, so they could"
+                    + " never hand the card over again.");
         }
         if (new CardTable(session).parties(card).isEmpty()) {
             throw DependencyPendingException.card();

@@ -61,7 +61,9 @@ public final class SubmissionReader {
     public Submission change(CardId card) {
         if (fields.containsKey("parties")) {
             throw new MalformedException(
-                    "/parties", "the parties of an open card are changed at /v1/cards/{card}/parties");
+                    "/parties",
+                    "'parties' is not allowed for an existing card;"
+                            + " use /v1/cards/{card}/parties to change its parties");
         }
         return submission(card, Optional.empty());
     }
@@ -149,7 +151,7 @@ public final class SubmissionReader {
                         422,
                         "type-unsupported",
                         "Resource type not supported",
-                        "Entry " + i + " is of type " + type + ", which belongs to no section.");
+                        "Entry " + i + " has the resource type " + type + ", which does not belong to any section.");
             }
         }
         if (sections.size() > 1) {
@@ -157,7 +159,7 @@ public final class SubmissionReader {
                     422,
                     "sections-mixed",
                     "Multiple sections",
-                    "All entries of a change must belong to one section. These belong to "
+                    "All entries of a change must belong to the same section, but these entries belong" + " to "
                             + sections.stream().map(Section::wire).sorted().toList() + ".");
         }
         return sections.iterator().next();
@@ -223,7 +225,7 @@ public final class SubmissionReader {
         if (tree instanceof List<?> list) {
             return list;
         }
-        throw new MalformedException("/" + name, "'" + name + "' must be a list");
+        throw new MalformedException("/" + name, "'" + name + "' must be an array");
     }
 
     private static List<String> texts(Object tree, String name) {

@@ -90,7 +90,7 @@ public final class Submitter {
             return session.inSavepoint(
                     () -> signer.sign(session, List.of(submission), false).get(0));
         } catch (DependencyPendingException pending) {
-            throw Problems.unavailable("The keys of the card have not arrived yet.");
+            throw Problems.unavailable("This service has not received the card's keys yet.");
         }
     }
 
@@ -155,7 +155,8 @@ public final class Submitter {
                         503,
                         "too-many-changes",
                         "Too many pending changes",
-                        "Changes arrive faster than they are confirmed. This one was not submitted. Try again later.")
+                        "This change was not submitted, because changes are arriving faster than they"
+                                + " can be confirmed. Try again later.")
                 .asRetryable();
     }
 

@@ -28,7 +28,7 @@ public record Withdrawal(LocalMember self, Session session) {
                 409,
                 "already-approved",
                 "Proposal already approved",
-                "The proposal can no longer be withdrawn. Correct the entry with another change.");
+                "The proposal can no longer be withdrawn. Submit another change to correct the entry.");
     }
 
     /** The withdrawn proposal, and the refusal to append to the event log. */

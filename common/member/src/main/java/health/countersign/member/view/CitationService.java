@@ -94,11 +94,14 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
         if (!requester.equals(self.id())
                 && !new HistoryAccessPolicy(self, session, proposal.header().card())
                         .grantsAccess(proposal.proposal(), requester)) {
-            throw Problems.forbidden("The card was handed to this organization without what was written before.");
+            throw Problems.forbidden(
+                    "The card was handed over to the requesting organization without its earlier history,"
+                            + " which includes this change.");
         }
         boolean reader = self.document().reads(requester, proposal.header().section());
         if (fields.contains(LeafField.CONTENT) && !reader) {
-            throw Problems.forbidden("Only organizations that read the section may get the whole content.");
+            throw Problems.forbidden(
+                    "Only organizations with read access to the section may request the full content.");
         }
         return contents.of(change, () -> open(proposal))
                 .filter(leaves -> index < leaves.entryCount())
@@ -140,8 +143,8 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
      */
     private void requireEntitled(OrganizationId requester, Section section) {
         if (!isEntitled(requester, section)) {
-            throw Problems.forbidden(
-                    "Only organizations that write claims may get citations of section " + section + ".");
+            throw Problems.forbidden("Only organizations that write claims or have read access to the " + section
+                    + " section may request citations from it.");
         }
     }
 
@@ -160,7 +163,7 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
                         409,
                         "not-confirmed",
                         "Entry not confirmed",
-                        "Only entries that the ledger has confirmed can be cited. This one has not been confirmed.")
+                        "The entry cannot be cited, because the ledger has not confirmed it.")
                 .asRetryable();
     }
 }

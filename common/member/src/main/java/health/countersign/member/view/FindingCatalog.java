@@ -22,11 +22,12 @@ public final class FindingCatalog {
             descriptions.put(condition.wire(), condition.description());
         }
         descriptions.putAll(Rejection.DESCRIPTIONS);
-        descriptions.put("withdrawn", "Its author withdrew it.");
-        descriptions.put("expired", "Its deadline passed before its quorum was complete.");
+        descriptions.put("withdrawn", "The author withdrew the proposal.");
+        descriptions.put("expired", "The proposal did not receive enough approvals before its deadline.");
         descriptions.put(
                 Reviewer.HISTORY_INCOMPLETE,
-                "Part of the card's history never reached the reviewer, so the change was not compared with it.");
+                "The reviewer never received part of the card's history, so it did not check the change"
+                        + " against that part.");
         descriptions.putAll(rules);
     }
 

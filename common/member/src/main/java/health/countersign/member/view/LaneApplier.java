@@ -110,8 +110,9 @@ public record LaneApplier(
         return store.compute(() -> self.verifier().verifyGenesis(genesis, lane))
                 .compose(verdict -> verdict.isValid()
                         ? Future.succeededFuture()
-                        : Future.failedFuture(
-                                new IllegalStateException("lane %d does not begin with the agreed transaction: %s"
+                        : Future.failedFuture(new IllegalStateException(
+                                ("lane %d does not begin with the genesis transaction that the"
+                                                + " founders signed: %s")
                                         .formatted(lane, verdict.violation()))));
     }
 

@@ -165,7 +165,7 @@ public final class LedgerFollowerService {
         return Future.join(caughtUp).<Void>mapEmpty().recover(failure -> {
             LOG.atWarn()
                     .addKeyValue("failure", failure.getClass().getSimpleName())
-                    .log("could not read the position of the ledger; the read model will catch up later");
+                    .log("failed to catch up with the ledger at startup; the read model will catch up later");
             return Future.succeededFuture();
         });
     }
@@ -193,7 +193,9 @@ public final class LedgerFollowerService {
             LOG.atError().addKeyValue("lane", lane).setCause(failure).log("failed to apply a transaction; retrying");
         } else if (!unsupported.isEarly()) {
             outdated = true;
-            LOG.atError().addKeyValue("lane", lane).log("a lane has a form that this version cannot read: upgrade it");
+            LOG.atError()
+                    .addKeyValue("lane", lane)
+                    .log("a lane uses a protocol feature that this version does not support; upgrade this service");
         }
     }
 }

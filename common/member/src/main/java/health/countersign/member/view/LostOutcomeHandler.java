@@ -106,7 +106,8 @@ public final class LostOutcomeHandler {
                 .<Void>mapEmpty()
                 .onFailure(failure -> LOG.atInfo()
                         .addKeyValue("failure", failure.getClass().getSimpleName())
-                        .log("Kafka or the ledger does not respond; looking for missed outcomes again later"));
+                        .log("failed to check for missed outcomes because Kafka or the ledger is"
+                                + " unavailable; retrying later"));
     }
 
     private Future<LogTimes> times(Collection<Integer> lanes) {

@@ -126,7 +126,8 @@ public final class ReadModelReadiness {
         if (state == State.FILLING && initialSyncDone && next == SourceState.AWAY) {
             LOG.atWarn()
                     .addKeyValue("away", unavailableSources())
-                    .log("answering from the read model as it was before this start, which may be old");
+                    .log("a data source is unavailable at startup;"
+                            + " serving possibly stale data from the read model");
             transitionTo(State.BEHIND);
         } else if (sources.values().stream().allMatch(SourceState.READ::equals)) {
             complete();

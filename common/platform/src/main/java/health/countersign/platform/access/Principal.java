@@ -46,7 +46,8 @@ public record Principal(String name, Component component) implements Comparable<
 
     public Principal {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("a principal's name is 2 to 63 of a-z 0-9 -, beginning with a letter");
+            throw new IllegalArgumentException(
+                    "a principal name must be 2 to 63 characters (a-z, 0-9, -) and start with a letter");
         }
     }
 

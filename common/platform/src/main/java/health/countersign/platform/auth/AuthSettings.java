@@ -23,10 +23,10 @@ public record AuthSettings(String audience, Map<String, Issuer> issuers, Optiona
             throw new IllegalArgumentException("must have at least one issuer under 'issuers'");
         }
         if (issuers.values().stream().map(Issuer::issuer).distinct().count() < issuers.size()) {
-            throw new IllegalArgumentException("has the same issuer twice");
+            throw new IllegalArgumentException("lists the same issuer more than once");
         }
         if (issuers.values().stream().flatMap(issuer -> issuer.smart().stream()).count() > 1) {
-            throw new IllegalArgumentException("can have 'smart' at one issuer only");
+            throw new IllegalArgumentException("can have 'smart' settings for only one issuer");
         }
     }
 
@@ -62,11 +62,11 @@ public record AuthSettings(String audience, Map<String, Issuer> issuers, Optiona
             organizations = Set.copyOf(organizations);
             if (jwks.isPresent() == jwksUri.isPresent()) {
                 throw new IllegalArgumentException(
-                        "needs either 'jwks' (a file) or 'jwks-uri' (an address) for its keys");
+                        "must set exactly one of 'jwks' (a key file) and 'jwks-uri' (a URL)");
             }
             if (jwksUri.filter(uri -> !isSafe(uri)).isPresent()) {
                 throw new IllegalArgumentException(
-                        "'jwks-uri' must be an https address; http is allowed for localhost only");
+                        "has an invalid 'jwks-uri': it must use https, or http for localhost only");
             }
             if (organization.isPresent() && !organizations.isEmpty()) {
                 throw new IllegalArgumentException("can have 'organization' or 'organizations', not both");

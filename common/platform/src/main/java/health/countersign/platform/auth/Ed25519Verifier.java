@@ -26,7 +26,7 @@ final class Ed25519Verifier extends EdDSAProvider implements JWSVerifier {
             byte[] encoded = ByteUtils.concat(X509_PREFIX, pair.getDecodedX());
             key = KeyFactory.getInstance("Ed25519").generatePublic(new X509EncodedKeySpec(encoded));
         } catch (GeneralSecurityException e) {
-            throw new JOSEException("not an Ed25519 key", e);
+            throw new JOSEException("invalid Ed25519 public key", e);
         }
     }
 
@@ -38,7 +38,7 @@ final class Ed25519Verifier extends EdDSAProvider implements JWSVerifier {
             verifier.update(signed);
             return verifier.verify(signature.decode());
         } catch (GeneralSecurityException e) {
-            throw new JOSEException("not an Ed25519 signature", e);
+            throw new JOSEException("invalid Ed25519 signature", e);
         }
     }
 }

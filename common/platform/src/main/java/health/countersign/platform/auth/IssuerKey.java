@@ -39,17 +39,17 @@ record IssuerKey(PrivateKey privateKey, ECPublicKey publicKey) {
             return Files.exists(file) ? read(file) : generate(file);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException(
-                    "the issuer key in " + file + " is unusable: move it away, and a new one is generated", e);
+                    "the issuer key in " + file + " is invalid; remove the file to generate a new key", e);
         }
     }
 
     private static IssuerKey read(Path file) throws IOException, GeneralSecurityException {
         if (!SecretFile.isPrivate(file)) {
-            throw new IOException("other users can read the issuer key in " + file + ": run chmod 600 on it");
+            throw new IOException("other users can read the issuer key in " + file + "; run chmod 600 on the file");
         }
         List<String> lines = Files.readAllLines(file, StandardCharsets.US_ASCII);
         if (lines.size() != 2) {
-            throw new GeneralSecurityException("two lines expected");
+            throw new GeneralSecurityException("the key file must have exactly two lines");
         }
         KeyFactory factory = KeyFactory.getInstance("EC");
         return new IssuerKey(
@@ -94,7 +94,7 @@ record IssuerKey(PrivateKey privateKey, ECPublicKey publicKey) {
                     .algorithm(JWSAlgorithm.ES256)
                     .build();
         } catch (JOSEException e) {
-            throw new IllegalStateException("this machine has no SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available in this JVM", e);
         }
     }
 

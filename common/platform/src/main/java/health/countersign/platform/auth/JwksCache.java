@@ -100,7 +100,7 @@ final class JwksCache {
                 .onFailure(failure -> LOG.atWarn()
                         .addKeyValue("place", location)
                         .setCause(failure)
-                        .log("failed to read the keys of a token issuer; those that are known stay in use"))
+                        .log("failed to load the keys of a token issuer; continuing with any cached keys"))
                 .mapEmpty();
     }
 
@@ -149,7 +149,7 @@ final class JwksCache {
             Map<String, Object> set = JSONObjectUtils.parse(text);
             Map<String, Object>[] all = set == null ? null : JSONObjectUtils.getJSONObjectArray(set, "keys");
             if (all == null) {
-                throw new ParseException("no list 'keys'", 0);
+                throw new ParseException("the 'keys' array is missing", 0);
             }
             for (Map<String, Object> key : all) {
                 parseKey(key).ifPresent(usable -> found.put(String.valueOf(key.get("kid")), usable));
@@ -158,7 +158,7 @@ final class JwksCache {
             throw new IllegalStateException(location + " is not a valid JWKS", e);
         }
         if (found.isEmpty()) {
-            throw new IllegalStateException(location + " has no key for RS256, ES256 or EdDSA");
+            throw new IllegalStateException(location + " contains no usable RS256, ES256 or EdDSA key");
         }
         return Map.copyOf(found);
     }

@@ -30,7 +30,8 @@ final class JwksFetcher {
                                 : failure))
                 .compose(reply -> reply.status() == 200
                         ? Future.succeededFuture(reply.body())
-                        : Future.failedFuture("no keys at " + address + ": HTTP status " + reply.status()))
+                        : Future.failedFuture("cannot fetch the token issuer's keys from " + address + ": HTTP status "
+                                + reply.status()))
                 .eventually(client::close);
     }
 }

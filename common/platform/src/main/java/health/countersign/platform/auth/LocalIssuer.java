@@ -113,7 +113,7 @@ public final class LocalIssuer {
             token.sign(new ECDSASigner(key.privateKey(), Curve.P_256));
             return token.serialize();
         } catch (JOSEException e) {
-            throw new IllegalStateException("this JVM cannot sign tokens", e);
+            throw new IllegalStateException("failed to sign the token with ES256", e);
         }
     }
 }

@@ -90,7 +90,8 @@ public final class MemberEndpoints {
                     .addKeyValue("organization", contact.organization())
                     .addKeyValue("address", address.isPresent() ? "taken" : "ignored")
                     .addKeyValue("tokenKeys", found.isPresent() ? "taken" : "ignored")
-                    .log("an amendment has no usable address or token keys for a service; what was known stays in use");
+                    .log("ignored a missing or invalid service URL or token key set in an amendment;"
+                            + " the previous value stays in use");
         }
     }
 

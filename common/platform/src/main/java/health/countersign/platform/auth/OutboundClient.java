@@ -84,7 +84,8 @@ public final class OutboundClient {
     }
 
     private Future<String> token(OrganizationId service) {
-        return tokens.tokenFor(service).recover(failure -> failed("cannot get a token for its service", failure));
+        return tokens.tokenFor(service)
+                .recover(failure -> failed("cannot get an access token for that organization's service", failure));
     }
 
     private void onStatus(OrganizationId service, int status) {

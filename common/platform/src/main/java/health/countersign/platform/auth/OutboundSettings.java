@@ -28,7 +28,8 @@ public record OutboundSettings(
         services = Map.copyOf(services);
         services.keySet().forEach(OrganizationId::new);
         if (oauth.isPresent() == local.isPresent()) {
-            throw new IllegalArgumentException("needs either 'oauth' or 'local' to get tokens");
+            throw new IllegalArgumentException(
+                    "must set exactly one of 'oauth' and 'local' as the source of access tokens");
         }
     }
 
@@ -51,7 +52,8 @@ public record OutboundSettings(
             String literal = scope.replace(SCOPE, "").replace(AUDIENCE, "");
             if (scope.isBlank() || literal.contains("{") || literal.contains("}")) {
                 throw new IllegalArgumentException(
-                        "'scope' must not be blank, and supports only the placeholders {scope} and {audience}");
+                        "has an invalid 'scope': it must not be blank, and its only allowed placeholders"
+                                + " are {scope} and {audience}");
             }
         }
 

@@ -121,7 +121,7 @@ public final class OutboundTokens {
     private String issue(String audience) throws IOException {
         OutboundSettings.Local local = settings.local().orElseThrow();
         if (!Files.exists(local.key())) {
-            throw new IOException("no issuer key at " + local.key());
+            throw new IOException("the issuer key file " + local.key() + " does not exist");
         }
         return issuer(local).issue(audience, self, self + "-service", Set.of(scope));
     }
@@ -185,7 +185,7 @@ public final class OutboundTokens {
         } catch (MalformedJsonException e) {
             return Future.failedFuture(e);
         }
-        return Future.failedFuture("the identity provider's response has no token");
+        return Future.failedFuture("the identity provider's response contains no access token");
     }
 
     private void cacheToken(OrganizationId service, String token, Duration lifetime) {

@@ -28,7 +28,7 @@ public record SmartSettings(
     public SmartSettings {
         capabilities = Set.copyOf(capabilities);
         if (pageClient.isPresent() && authorizationEndpoint.isEmpty()) {
-            throw new IllegalArgumentException("needs 'authorization-endpoint' beside 'page-client'");
+            throw new IllegalArgumentException("must set 'authorization-endpoint' when 'page-client' is set");
         }
     }
 }

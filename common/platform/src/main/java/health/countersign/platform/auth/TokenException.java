@@ -25,7 +25,7 @@ public final class TokenException extends RuntimeException {
     private final Reason reason;
 
     TokenException(Reason reason) {
-        super("the token is refused: " + reason, null, false, false);
+        super("token rejected: " + reason, null, false, false);
         this.reason = reason;
     }
 

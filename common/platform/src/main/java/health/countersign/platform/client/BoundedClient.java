@@ -110,7 +110,7 @@ public final class BoundedClient {
         Buffer read = Buffer.buffer();
         response.handler(part -> {
             if (read.length() + part.length() > maxBytes) {
-                reply.tryFail("the response is larger than %d bytes".formatted(maxBytes));
+                reply.tryFail("the response exceeds the limit of %d bytes".formatted(maxBytes));
             } else {
                 read.appendBuffer(part);
             }

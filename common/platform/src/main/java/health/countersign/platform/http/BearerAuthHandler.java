@@ -28,7 +28,7 @@ public record BearerAuthHandler(Authenticator authenticator) implements Handler<
     public static Caller caller(RoutingContext context, String scope) {
         Caller caller = caller(context);
         if (!caller.hasScope(scope)) {
-            throw Problems.forbidden("The token lacks the scope " + scope + ".");
+            throw Problems.forbidden("The access token does not have the required scope " + scope + ".");
         }
         return caller;
     }
@@ -58,9 +58,8 @@ public record BearerAuthHandler(Authenticator authenticator) implements Handler<
 
     private static ProblemException problem(Object reason) {
         if (reason == TokenException.Reason.ID_TOKEN) {
-            return Problems.unauthenticated(
-                    "This is no access token, but an ID token or the like. Ask the identity provider for an access"
-                            + " token.");
+            return Problems.unauthenticated("Expected an access token, but received an ID token or similar."
+                    + " Request an access token from the identity provider.");
         }
         if (reason == TokenException.Reason.KEYS_AWAY) {
             return Problems.unavailable(
@@ -78,7 +77,7 @@ public record BearerAuthHandler(Authenticator authenticator) implements Handler<
 
     public static Caller ownCaller(Caller caller, OrganizationId self) {
         if (!caller.organization().equals(self)) {
-            throw Problems.forbidden("Only callers of " + self + " may use this service.");
+            throw Problems.forbidden("Only callers that belong to " + self + " may use this service.");
         }
         return caller;
     }

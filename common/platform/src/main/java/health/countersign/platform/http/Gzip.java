@@ -85,7 +85,10 @@ public final class Gzip {
         }
         if (!NAMES.contains(encoding(context.request()))) {
             throw new ProblemException(
-                    415, "compressed", "Compressed", "Send the body with Content-Encoding gzip, or uncompressed.");
+                    415,
+                    "compressed",
+                    "Compressed",
+                    "Unsupported Content-Encoding. Send the body as gzip or uncompressed.");
         }
         int limit = HttpApi.bodyLimit(context);
         return () -> sent.length == 0 ? sent : inflate(sent, limit);
@@ -99,7 +102,7 @@ public final class Gzip {
             }
             return plain;
         } catch (IOException damaged) {
-            throw Problems.malformed("Content-Encoding says gzip, but the body is no gzip, or is damaged.");
+            throw Problems.malformed("Content-Encoding is gzip, but the request body is not valid gzip data.");
         }
     }
 
@@ -114,7 +117,7 @@ public final class Gzip {
         @Override
         public int read(byte[] buffer, int offset, int length) throws IOException {
             if (++empty > MAX_EMPTY_MEMBERS) {
-                throw new IOException("too many empty members");
+                throw new IOException("the gzip stream has too many empty members");
             }
             int read = super.read(buffer, offset, length);
             empty = 0;

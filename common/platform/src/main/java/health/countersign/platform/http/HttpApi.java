@@ -258,9 +258,9 @@ public final class HttpApi {
                 && !(context.failure() instanceof ProblemException)
                 && type.toLowerCase(Locale.ROOT).startsWith("application/x-www-form-urlencoded");
         return form && context.failure() != null
-                ? Optional.of(Problems.malformed(
-                                "The form is malformed, or beyond the limits of %d fields and %d bytes for each."
-                                        .formatted(MAX_FORM_FIELDS, MAX_HEAD_BYTES))
+                ? Optional.of(Problems.malformed(("The form data is malformed, or exceeds the limit of %d fields or %d"
+                                        + " bytes per field.")
+                                .formatted(MAX_FORM_FIELDS, MAX_HEAD_BYTES))
                         .problem())
                 : Optional.empty();
     }

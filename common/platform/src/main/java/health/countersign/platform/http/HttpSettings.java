@@ -24,10 +24,10 @@ public record HttpSettings(
         Optional<Path> key) {
     public HttpSettings {
         if (port < 0 || port > 65_535) {
-            throw new IllegalArgumentException("'port' must be between 0 and 65535");
+            throw new IllegalArgumentException("has an invalid 'port': it must be between 0 and 65535");
         }
         if (certificate.isPresent() != key.isPresent()) {
-            throw new IllegalArgumentException("needs 'certificate' and 'key' together");
+            throw new IllegalArgumentException("must set both 'certificate' and 'key', or neither");
         }
     }
 }

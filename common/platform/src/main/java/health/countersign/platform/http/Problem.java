@@ -44,7 +44,7 @@ public record Problem(
         violations = List.copyOf(violations);
         members = Map.copyOf(members);
         if (status < 400 || status > 599) {
-            throw new IllegalArgumentException("a problem has a status of 400 to 599");
+            throw new IllegalArgumentException("the HTTP status of a problem must be between 400 and 599");
         }
     }
 

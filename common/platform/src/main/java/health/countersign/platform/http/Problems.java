@@ -45,7 +45,7 @@ public final class Problems {
      * @param what the subject of the message, such as "The request body"
      */
     static ProblemException bodyTooLarge(String what, int limit) {
-        return tooLarge("%s is longer than the limit of %d bytes (setting http.body-limit).".formatted(what, limit));
+        return tooLarge("%s exceeds the limit of %d bytes (setting http.body-limit).".formatted(what, limit));
     }
 
     public static ProblemException unavailable(String detail) {
@@ -53,7 +53,11 @@ public final class Problems {
     }
 
     static Problem internal() {
-        return Problem.of(500, "internal", "Internal error", "The service's log file has the cause under this traceId.")
+        return Problem.of(
+                        500,
+                        "internal",
+                        "Internal error",
+                        "An internal error occurred. Search the service log for this traceId to find the cause.")
                 .asRetryable();
     }
 
@@ -68,28 +72,25 @@ public final class Problems {
         }
         if (failure instanceof MalformedJsonException malformed) {
             return malformed.reason() == MalformedJsonException.Reason.TOO_LONG
-                    ? tooLarge("The request body is longer than the limit of " + JsonLimits.BODY.bytes()
-                            + " bytes for JSON.")
+                    ? tooLarge("The JSON request body exceeds the limit of " + JsonLimits.BODY.bytes() + " bytes.")
                     : malformed("The request body is not valid JSON: " + malformed.getMessage() + ".");
         }
         if (failure instanceof MalformedException malformed) {
-            return malformed("The request body does not match the schema. See 'violations' for the field.")
+            return malformed("The request body does not match the schema. See 'violations' for the invalid field.")
                     .problem()
                     .with(List.of(new RequestViolation(malformed.pointer(), "shape")))
                     .exception();
         }
         if (failure instanceof RecordTooLargeException large) {
-            return tooLarge(
-                    "The change has %d bytes when it is encrypted and encoded, and the limit for one change is %d."
-                                    .formatted(large.size(), EventLog.MAX_RECORD_BYTES)
-                            + " Send fewer or smaller resources in one change.");
+            return tooLarge("The encrypted and encoded change is %d bytes, which exceeds the limit of %d bytes."
+                            .formatted(large.size(), EventLog.MAX_RECORD_BYTES)
+                    + " Send fewer or smaller resources in one change.");
         }
         if (failure instanceof AppendFailedException) {
-            return unavailable(
-                    "The event log did not respond in time. Repeat the request with the same Idempotency-Key.");
+            return unavailable("The event log (Kafka) did not respond in time. Retry with the same Idempotency-Key.");
         }
         if (failure instanceof TransientFailure) {
-            return unavailable("A component that this service depends on is unavailable. Repeat the request later.");
+            return unavailable("A component that this service depends on is unavailable. Try again later.");
         }
         return of(failure instanceof HttpException http ? http.getStatusCode() : status);
     }
@@ -98,17 +99,20 @@ public final class Problems {
         return switch (status) {
             case 400 -> malformed("The request line, a header or a parameter is malformed.");
             case 401 -> unauthenticated();
-            case 403 -> forbidden("You are not allowed to do this.");
+            case 403 -> forbidden("You do not have permission to perform this operation.");
             case 404 -> notFound();
             case 405 ->
                 new ProblemException(
                         405,
                         "method-not-allowed",
                         "Method not allowed",
-                        "The Allow header lists the supported methods.");
+                        "This HTTP method is not supported here. The Allow header lists the supported methods.");
             case 406 ->
                 new ProblemException(
-                        406, "not-acceptable", "Not acceptable", "No media type in the Accept header is available.");
+                        406,
+                        "not-acceptable",
+                        "Not acceptable",
+                        "This endpoint cannot return any of the media types in the Accept header.");
             case 408 ->
                 new ProblemException(408, "too-slow", "Request timeout", "The request was not received in time.")
                         .asRetryable();
@@ -118,17 +122,22 @@ public final class Problems {
                         status,
                         "too-large",
                         "Request too large",
-                        "The request line, or all headers together, are longer than the limit of "
+                        "The request line or the total size of the headers exceeds the limit of "
                                 + HttpApi.MAX_HEAD_BYTES + " bytes.");
             case 415 ->
-                new ProblemException(415, "unsupported-media-type", "Unsupported media type", "Send application/json.");
+                new ProblemException(
+                        415,
+                        "unsupported-media-type",
+                        "Unsupported media type",
+                        "The Content-Type must be application/json.");
             case 503 -> unavailable("Try again later.");
             case 504 ->
                 new ProblemException(
                                 504,
                                 "timeout",
                                 "Timeout",
-                                "The request may have been carried out. Check before you repeat it.")
+                                "The request timed out, but may have taken effect."
+                                        + " Check its outcome before you retry.")
                         .asRetryable();
             default -> internal().exception();
         };

@@ -32,7 +32,8 @@ public final class PurposeOfUse {
             return Optional.empty();
         }
         if (purpose.length() > MAX_LENGTH || purpose.chars().anyMatch(Character::isISOControl)) {
-            throw Problems.malformed("X-Purpose-Of-Use must have at most %d characters.".formatted(MAX_LENGTH));
+            throw Problems.malformed("X-Purpose-Of-Use must have at most %d characters and no control characters."
+                    .formatted(MAX_LENGTH));
         }
         return Optional.of(purpose.strip());
     }

@@ -29,14 +29,14 @@ public record AccessDenial(String sentence) {
         }
         Optional<AuthorizationException> unauthorized = findCause(failure, AuthorizationException.class);
         if (unauthorized.isPresent()) {
-            return Optional.of(
-                    new AccessDenial("Kafka denied %s access to %s: the consortium's operator has not granted it"
+            return Optional.of(new AccessDenial(
+                    ("Kafka denied %s access to %s: the consortium's operator has not granted the" + " required ACL")
                             .formatted(subject(ClientCertificate.of(settings)), resource(unauthorized.get()))));
         }
         return findCause(failure, TimeoutException.class)
                 .flatMap(timeout -> ClientCertificate.of(settings))
                 .filter(own -> own.isExpired())
-                .map(own -> new AccessDenial("Kafka does not respond, and " + expiryMessage(own)));
+                .map(own -> new AccessDenial("the Kafka request timed out, and " + expiryMessage(own)));
     }
 
     private static String authenticationMessage(
@@ -49,15 +49,16 @@ public record AccessDenial(String sentence) {
         String own = certificate
                 .map(known -> known.isExpired()
                         ? expiryMessage(known)
-                        : "our certificate is %s, valid until %s; check that the brokers trust its issuer and that"
+                        : ("the client certificate is %s, valid until %s;"
+                                                + " check that the brokers trust its issuer and that")
                                         .formatted(known.subject(), known.expires())
-                                + " we trust theirs")
-                .orElse("we have no readable client certificate");
-        return "Kafka rejected our credentials (%s): %s".formatted(cause, own);
+                                + " this client trusts the issuer of their certificates")
+                .orElse("the client certificate is missing or unreadable");
+        return "Kafka authentication failed (%s): %s".formatted(cause, own);
     }
 
     private static String expiryMessage(ClientCertificate own) {
-        return "our certificate %s expired at %s: replace it in %s"
+        return "the client certificate %s expired at %s; replace it in %s"
                 .formatted(own.subject(), own.expires(), own.location());
     }
 

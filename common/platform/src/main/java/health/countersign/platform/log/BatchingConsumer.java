@@ -105,7 +105,9 @@ public class BatchingConsumer<K, V> extends KafkaConsumer<K, V> {
             ends.forEach(this::seek);
             Map<TopicPartition, Long> from = new HashMap<>();
             ends.forEach((partition, end) -> from.put(partition, end.offset()));
-            LOG.atWarn().addKeyValue("from", from).log("Kafka has lost the end of a log; reading on from there");
+            LOG.atWarn()
+                    .addKeyValue("from", from)
+                    .log("detected log truncation in Kafka; resuming from the truncation offset");
             truncationListener.get().accept(from);
             return ConsumerRecords.empty();
         }

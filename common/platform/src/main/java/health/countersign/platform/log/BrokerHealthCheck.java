@@ -57,7 +57,7 @@ final class BrokerHealthCheck {
     /** Fails unless the brokers respond and accepted the last record. */
     Future<Void> check() {
         if (isFailing()) {
-            return Future.failedFuture("Kafka did not take the last record");
+            return Future.failedFuture("the last write to Kafka failed");
         }
         return vertx.executeBlocking(this::open, false)
                 .compose(opened -> Future.fromCompletionStage(

@@ -25,7 +25,7 @@ public final class EventCodec {
     /** Encodes events as the value of one record. */
     public static byte[] encode(List<Event> events) {
         if (events.isEmpty()) {
-            throw new IllegalArgumentException("a record holds at least one event");
+            throw new IllegalArgumentException("a Kafka record must contain at least one event");
         }
         List<Map<String, Object>> trees =
                 events.stream().map(EventSerializer::of).toList();
@@ -59,7 +59,7 @@ public final class EventCodec {
         List<Event> events = fields.list("events", EventSerializer::read);
         fields.end();
         if (events.isEmpty()) {
-            throw fields.malformed("events", "there must be an event");
+            throw fields.malformed("events", "at least one event is required");
         }
         return events;
     }

@@ -159,7 +159,7 @@ public final class EventConsumer {
         }
         committedAt = now;
         return commit(dispatcher.lanes()).recover(failure -> {
-            LOG.atDebug().setCause(failure).log("offsets were not committed; retrying later");
+            LOG.atDebug().setCause(failure).log("failed to commit offsets; retrying later");
             return Future.succeededFuture();
         });
     }
@@ -179,7 +179,9 @@ public final class EventConsumer {
     private Future<Void> finalCommit(long startNanos) {
         return commit(dispatcher.lanes()).recover(failure -> {
             if (System.nanoTime() - startNanos > FINAL_COMMIT_TIMEOUT.toNanos()) {
-                LOG.atWarn().setCause(failure).log("offsets were not committed; their records will be processed again");
+                LOG.atWarn()
+                        .setCause(failure)
+                        .log("failed to commit final offsets; uncommitted records will be processed again");
                 return Future.succeededFuture();
             }
             return stream.poll(FINAL_POLL_TIMEOUT).transform(polled -> finalCommit(startNanos));
@@ -216,9 +218,10 @@ public final class EventConsumer {
                     kafka.commitSync(done, Duration.ofSeconds(HANDOVER_SECONDS));
                 }
             } catch (TimeoutException e) {
-                LOG.atWarn().log("a handler did not finish in time; another consumer will process its records again");
+                LOG.atWarn()
+                        .log("a handler timed out during a rebalance; another consumer will process its records again");
             } catch (ExecutionException e) {
-                throw new IllegalStateException("failed to hand over partitions", e.getCause());
+                throw new IllegalStateException("failed to release revoked partitions", e.getCause());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -230,7 +233,8 @@ public final class EventConsumer {
                     .remove(partitions)
                     .onSuccess(lanes -> LOG.atWarn()
                             .addKeyValue("lanes", lanes.size())
-                            .log("lost partitions to the consumer group; their records may be processed again")));
+                            .log("lost partition ownership in the consumer group;"
+                                    + " some records may be processed again")));
         }
 
         private CompletableFuture<Map<TopicPartition, OffsetAndMetadata>> release(

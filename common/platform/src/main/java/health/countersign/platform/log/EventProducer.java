@@ -88,7 +88,9 @@ final class EventProducer {
     }
 
     private void onFailure(Throwable failure) {
-        LOG.atWarn().addKeyValue("failure", failure.getClass().getSimpleName()).log("Kafka did not accept a record");
+        LOG.atWarn()
+                .addKeyValue("failure", failure.getClass().getSimpleName())
+                .log("failed to write a record to Kafka");
         if (failure instanceof AuthenticationException || failure.getCause() instanceof AuthenticationException) {
             scheduleReplacement();
         }

@@ -104,7 +104,8 @@ public final class EventReader {
     /** Stops dispatching, waits for work in progress, and closes the reader. */
     public Future<Void> close() {
         return EventLog.runOn(context, () -> dispatcher.drain().eventually(stream::close))
-                .onComplete(v -> end(new IllegalStateException("the reader was closed before the end")));
+                .onComplete(
+                        v -> end(new IllegalStateException("the event reader was closed before it finished reading")));
     }
 
     static Future<Map<TopicLane, OffsetRange>> bounds(KafkaReadStream<?, ?> stream, Set<TopicLane> lanes) {

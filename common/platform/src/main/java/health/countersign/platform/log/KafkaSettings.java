@@ -52,11 +52,12 @@ public record KafkaSettings(
         bootstrapServers = List.copyOf(bootstrapServers);
         client = Map.copyOf(client);
         if (bootstrapServers.isEmpty()) {
-            throw new IllegalArgumentException("must name 'bootstrap-servers': host:port of at least one broker");
+            throw new IllegalArgumentException("must set 'bootstrap-servers' to the host:port of at least one broker");
         }
         if (!client.keySet().stream().allMatch(name -> TRANSPORT.contains(name.split("\\.", 2)[0]))) {
             throw new IllegalArgumentException(
-                    "may only have settings for transport and authentication (security., ssl., sasl., client.)");
+                    "allows only transport and authentication properties under 'client' (security.*,"
+                            + " ssl.*, sasl.*, client.*)");
         }
     }
 

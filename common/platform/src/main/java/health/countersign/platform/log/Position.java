@@ -7,7 +7,7 @@ package health.countersign.platform.log;
 public record Position(Topic topic, int lane, long offset) {
     public Position {
         if (lane < 0 || offset < 0) {
-            throw new IllegalArgumentException("lane and offset are not negative");
+            throw new IllegalArgumentException("lane and offset must not be negative");
         }
     }
 

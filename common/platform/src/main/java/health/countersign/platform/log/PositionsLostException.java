@@ -6,6 +6,6 @@ import java.util.Map;
 public final class PositionsLostException extends RuntimeException {
 
     PositionsLostException(Map<TopicLane, Long> oldest) {
-        super("Kafka has deleted the next records; the oldest that are left: " + oldest);
+        super("Kafka has already deleted the requested records; oldest available offsets: " + oldest);
     }
 }

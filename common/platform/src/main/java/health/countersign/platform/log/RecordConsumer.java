@@ -75,7 +75,7 @@ class RecordConsumer extends BatchingConsumer<String, FetchedRecord.Decoded> {
             return ConsumerRecords.empty();
         } catch (Error error) {
             FatalErrors.escalate(error);
-            throw new KafkaException("a poll ended with " + error, error);
+            throw new KafkaException("Kafka poll failed with " + error, error);
         }
     }
 

@@ -156,7 +156,9 @@ final class SharedFetchCache {
                 try (RecordConsumer consumer = new RecordConsumer(settings.reader(), settings.gather())) {
                     read(consumer);
                 } catch (RuntimeException e) {
-                    LOG.atInfo().setCause(e).log("failed to read Kafka for all consumers; each reads for itself");
+                    LOG.atInfo()
+                            .setCause(e)
+                            .log("the shared Kafka fetch failed; each consumer now fetches its own records");
                     clear();
                     LockSupport.parkNanos(RETRY_DELAY.toNanos());
                 }

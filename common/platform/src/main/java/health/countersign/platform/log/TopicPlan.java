@@ -60,20 +60,22 @@ public record TopicPlan(Topic topic, int partitions, Optional<Integer> replicas,
     List<String> mismatches(int partitionsFound, int replicasFound, Map<String, String> found) {
         List<String> mismatches = new ArrayList<>();
         if (partitionsFound != partitions) {
-            mismatches.add("%s has %d partitions, not %d".formatted(topic.wire(), partitionsFound, partitions));
+            mismatches.add("%s has %d partitions (expected %d)".formatted(topic.wire(), partitionsFound, partitions));
         }
         if (replicas.filter(wanted -> replicasFound < wanted).isPresent()) {
-            mismatches.add("%s has %d replicas, not %d".formatted(topic.wire(), replicasFound, replicas.get()));
+            mismatches.add(
+                    "%s has %d replicas (expected at least %d)".formatted(topic.wire(), replicasFound, replicas.get()));
         }
         for (String name : FIXED) {
             if (!config.get(name).equals(found.get(name))) {
-                mismatches.add("%s has %s=%s, not %s".formatted(topic.wire(), name, found.get(name), config.get(name)));
+                mismatches.add(
+                        "%s has %s=%s (expected %s)".formatted(topic.wire(), name, found.get(name), config.get(name)));
             }
         }
         Optional.ofNullable(config.get(MIN_ISR))
                 .filter(wanted -> Integer.parseInt(found.get(MIN_ISR)) < Integer.parseInt(wanted))
-                .ifPresent(wanted -> mismatches.add(
-                        "%s has %s=%s, not %s".formatted(topic.wire(), MIN_ISR, found.get(MIN_ISR), wanted)));
+                .ifPresent(wanted -> mismatches.add("%s has %s=%s (expected at least %s)"
+                        .formatted(topic.wire(), MIN_ISR, found.get(MIN_ISR), wanted)));
         return mismatches;
     }
 

@@ -127,9 +127,9 @@ public final class Topics {
 
     private static IllegalStateException forbidden(List<TopicPlan> missing) {
         return new IllegalStateException(
-                "Kafka topics are missing or not visible to this client, which may not create them; the consortium's"
-                        + " operator must run './countersign topics create --rights': "
-                        + missing.stream().map(topic -> topic.topic().wire()).collect(Collectors.joining(", ")));
+                "Kafka topics are missing or not visible to this client, which is not authorized to" + " create them: "
+                        + missing.stream().map(topic -> topic.topic().wire()).collect(Collectors.joining(", "))
+                        + "; the consortium's operator must run './countersign topics create --rights'");
     }
 
     private Future<Void> createdByAnyone(KafkaFuture<Void> creation) {
@@ -227,8 +227,8 @@ public final class Topics {
                     LOG.atWarn()
                             .addKeyValue("topics", description)
                             .addKeyValue("failure", failure.getClass().getSimpleName())
-                            .log("Kafka topics need new settings, which we may not change; the operator must"
-                                    + " run './countersign topics create'");
+                            .log("failed to update the settings of Kafka topics;"
+                                    + " the operator must run './countersign topics create'");
                     return Future.succeededFuture();
                 });
     }
@@ -245,7 +245,7 @@ public final class Topics {
     private static Future<Void> requireNone(List<String> mismatches) {
         return mismatches.isEmpty()
                 ? Future.succeededFuture()
-                : Future.failedFuture(new IllegalStateException(
-                        "Kafka topics have wrong settings: " + String.join("; ", mismatches)));
+                : Future.failedFuture(
+                        new IllegalStateException("Kafka topics are misconfigured: " + String.join("; ", mismatches)));
     }
 }

@@ -36,7 +36,7 @@ final class DiskSpaceCheck {
         long bytes = disk.getUsableSpace();
         freeRatio = (double) bytes / disk.getTotalSpace();
         if (bytes < MIN_FREE_BYTES) {
-            throw new IOException("there is no room below " + directory);
+            throw new IOException("not enough free disk space for " + directory);
         }
         return null;
     }

@@ -96,16 +96,16 @@ public final class Health {
     public Health addDisk(Vertx vertx, Path directory) {
         DiskSpaceCheck disk = new DiskSpaceCheck(vertx, directory);
         Gauge.builder("countersign.disk.free.ratio", disk, DiskSpaceCheck::freeRatio)
-                .description("how much of the disk with the program's data is free, from 0 to 1")
+                .description("free fraction of the disk that holds the service's data, from 0 to 1")
                 .strongReference(true)
                 .register(metrics);
-        return addOptional("disk", "The disk of the service is full.", disk::check);
+        return addOptional("disk", "The service's disk is full.", disk::check);
     }
 
     private Health add(String name, Component component) {
         components.put(name, component);
         Gauge.builder("countersign.available", component, Component::available)
-                .description("whether a part that the program needs is there: 1 or 0")
+                .description("whether a component that the service depends on is available (1) or not (0)")
                 .tag("part", name)
                 .strongReference(true)
                 .register(metrics);

@@ -11,7 +11,7 @@ public record ManagementSettings(
         @Default("127.0.0.1") String host, @Default("9400") int port) {
     public ManagementSettings {
         if (port < 0 || port > 65_535) {
-            throw new IllegalArgumentException("'port' must be between 0 and 65535");
+            throw new IllegalArgumentException("has an invalid 'port': it must be between 0 and 65535");
         }
     }
 }

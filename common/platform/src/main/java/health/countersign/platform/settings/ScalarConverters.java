@@ -69,7 +69,7 @@ final class ScalarConverters {
         } catch (InvocationTargetException e) {
             throw new IllegalArgumentException(String.valueOf(e.getCause().getMessage()), e.getCause());
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(type + " cannot be made from text", e);
+            throw new IllegalStateException("cannot convert a string to " + type, e);
         }
     }
 
@@ -93,7 +93,7 @@ final class ScalarConverters {
         try {
             return parser.apply(text);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("must be a whole number", e);
+            throw new IllegalArgumentException("must be an integer", e);
         }
     }
 
@@ -115,7 +115,7 @@ final class ScalarConverters {
     private static Duration duration(String text) {
         Matcher matcher = DURATION.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("must be a number with a unit: 200ms, 5s, 10m, 2h or 30d");
+            throw new IllegalArgumentException("must be a duration with a unit, such as 200ms, 5s, 10m, 2h or 30d");
         }
         long amount = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2)) {

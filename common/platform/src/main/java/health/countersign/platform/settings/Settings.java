@@ -90,7 +90,7 @@ public final class Settings {
             if (tree.isMissingNode() || tree.isNull() || tree.isObject()) {
                 return tree;
             }
-            throw new SettingsException(List.of("the file " + file + " must contain keys and values"));
+            throw new SettingsException(List.of("the file " + file + " must contain key-value pairs at the top level"));
         } catch (JsonProcessingException e) {
             String location =
                     e.getLocation() == null ? "" : " at line " + e.getLocation().getLineNr();

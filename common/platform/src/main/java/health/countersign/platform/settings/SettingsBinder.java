@@ -64,7 +64,7 @@ final class SettingsBinder {
         } catch (InvocationTargetException e) {
             return problem(key, String.valueOf(e.getCause().getMessage()));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(type + " cannot hold settings", e);
+            throw new IllegalStateException("cannot instantiate the settings record " + type, e);
         }
     }
 
@@ -83,7 +83,7 @@ final class SettingsBinder {
             return record(plain, key);
         }
         Optional<String> text = text(plain, key).or(() -> fallback);
-        return text.isEmpty() ? problem(key, "is missing: set it") : scalar(plain, key, text.get());
+        return text.isEmpty() ? problem(key, "is required but not set") : scalar(plain, key, text.get());
     }
 
     private Optional<Object> generic(ParameterizedType type, SettingKey key, Optional<String> fallback) {
@@ -100,7 +100,7 @@ final class SettingsBinder {
         if (type.getRawType() == Map.class && arguments[0] == String.class) {
             return map(arguments[1], key);
         }
-        throw new IllegalStateException(key + " has a type that settings do not know: " + type);
+        throw new IllegalStateException("setting " + key + " has the unsupported type " + type);
     }
 
     /**
@@ -129,7 +129,7 @@ final class SettingsBinder {
                 values.add(
                         item.isValueNode()
                                 ? scalar((Class<?>) type, key, item.asText())
-                                : problem(key, "must be a list of plain values"));
+                                : problem(key, "must be a list of scalar values, such as strings or numbers"));
             }
         }
         boolean allValid = values.stream().allMatch(Optional::isPresent);
@@ -170,7 +170,7 @@ final class SettingsBinder {
             Optional<String> text = source.secretFile(key);
             return text.isPresent() || !node.isTextual() ? text : Optional.of(node.textValue());
         } catch (IOException e) {
-            problem(key, "names a file that cannot be read: check its path and permissions");
+            problem(key, "refers to a file that cannot be read: check its path and permissions");
             return Optional.empty();
         }
     }

@@ -65,7 +65,7 @@ final class SettingsSource {
                     : Optional.of(
                             Files.readString(path.get(), StandardCharsets.UTF_8).stripTrailing());
         } catch (InvalidPathException e) {
-            throw new IOException("not a path", e);
+            throw new IOException("invalid file path", e);
         }
     }
 
@@ -126,8 +126,7 @@ final class SettingsSource {
         environment.keySet().stream()
                 .filter(name -> name.startsWith(SettingKey.PREFIX) && !known.contains(name))
                 .filter(name -> !SERVICE_LINK.matcher(name).matches())
-                .forEach(name ->
-                        unknown.add("the environment variable " + name + " is not known: correct or remove it"));
+                .forEach(name -> unknown.add("unknown environment variable " + name + ": correct or remove it"));
         return unknown;
     }
 
@@ -135,7 +134,7 @@ final class SettingsSource {
         node(parent).fieldNames().forEachRemaining(segment -> {
             SettingKey key = parent.child(segment);
             if (!known.contains(key.inFile())) {
-                unknown.add("'" + key.inFile() + "' in the file is not known: correct or remove it");
+                unknown.add("unknown key '" + key.inFile() + "' in the settings file: correct or remove it");
             } else {
                 unknownInFile(key, unknown);
             }

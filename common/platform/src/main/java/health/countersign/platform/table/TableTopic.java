@@ -46,8 +46,8 @@ record TableTopic(KafkaAdmin admin, String name) {
                         kafka -> kafka.describeConfigs(List.of(topic)).values().get(topic))
                 .compose(config -> COMPACT.equals(config.get(CLEANUP).value())
                         ? Future.succeededFuture()
-                        : Future.failedFuture(
-                                new IllegalStateException(name + " must have " + CLEANUP + "=" + COMPACT)));
+                        : Future.failedFuture(new IllegalStateException(
+                                "Kafka topic " + name + " must have " + CLEANUP + "=" + COMPACT)));
     }
 
     /** Returns the offset after the last record, including records of open transactions. */

@@ -45,15 +45,15 @@ public final class FhirJson {
         } catch (StreamConstraintsException e) {
             throw new MalformedException(
                     "",
-                    "beyond the limit of %d levels of nesting, or of %d digits in a number"
+                    "JSON exceeds the limit of %d nesting levels or %d digits per number"
                             .formatted(MAX_DEPTH, StreamReadConstraints.DEFAULT_MAX_NUM_LEN));
         } catch (JsonProcessingException e) {
-            throw new MalformedException("", "syntax error (line " + line(e) + ")");
+            throw new MalformedException("", "JSON syntax error (line " + line(e) + ")");
         } catch (IOException e) {
-            throw new MalformedException("", "syntax error");
+            throw new MalformedException("", "JSON syntax error");
         }
         if (!tree.isObject()) {
-            throw new MalformedException("", "not an object");
+            throw new MalformedException("", "expected a JSON object");
         }
         return tree;
     }
@@ -81,7 +81,7 @@ public final class FhirJson {
         try {
             return WRITER.writeValueAsBytes(tree);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree of JSON is JSON", e);
+            throw new IllegalStateException("failed to serialize a JSON tree", e);
         }
     }
 }

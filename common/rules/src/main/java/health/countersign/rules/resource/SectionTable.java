@@ -65,7 +65,8 @@ public final class SectionTable {
 
         private static Row of(String[] cells) {
             if (cells.length != CELLS) {
-                throw new IllegalArgumentException("a row has " + CELLS + " cells: " + String.join(" ", cells));
+                throw new IllegalArgumentException(
+                        "a section table row must have " + CELLS + " columns: " + String.join(" ", cells));
             }
             return new Row(
                     Section.of(cells[1]),
@@ -79,7 +80,7 @@ public final class SectionTable {
         private final String type;
 
         UnsupportedTypeException(String type) {
-            super("no section holds this FHIR type");
+            super("this FHIR resource type is not supported in any section of a card");
             this.type = type;
         }
 

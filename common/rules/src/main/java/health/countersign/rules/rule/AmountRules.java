@@ -34,7 +34,7 @@ public final class AmountRules {
     public static ReviewRule itemsAddUp(RuleSettings settings) {
         return perEntry(
                 "items-do-not-add-up",
-                "Every item has a net amount, and they do not add up to the total in its currency.",
+                "The items' net amounts in the total's currency do not add up to the total.",
                 (entry, change, card) -> Optional.ofNullable(SUMS.get(entry.type())).stream()
                         .filter(sum -> sum.isWrong(entry.resource(), settings.cents()))
                         .map(sum -> "/" + sum.total()));
@@ -44,7 +44,7 @@ public final class AmountRules {
     public static ReviewRule inRange() {
         return perEntry(
                 "amount-out-of-range",
-                "A total or a payment is no amount that a currency has.",
+                "A total or payment amount is not a number, or is out of range.",
                 (entry, change, card) -> AMOUNTS.getOrDefault(entry.type(), List.of()).stream()
                         .flatMap(path -> FieldPath.of(path).locate(entry.resource()))
                         .filter(amount -> amount.node().hasNonNull("value")
@@ -59,7 +59,7 @@ public final class AmountRules {
     public static ReviewRule netOfItem(RuleSettings settings) {
         return perEntry(
                 "item-net-differs",
-                "An item's net amount is not its unit price times its quantity.",
+                "An item's net amount does not equal its unit price times its quantity and any factor.",
                 (entry, change, card) -> entry.type().equals("Claim")
                         ? FieldPath.of("item")
                                 .locate(entry.resource())

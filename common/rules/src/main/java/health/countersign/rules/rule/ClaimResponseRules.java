@@ -29,7 +29,7 @@ public final class ClaimResponseRules {
     public static ReviewRule claimExists() {
         return perEntry(
                 "answer-names-no-claim",
-                "The answer names a claim that is not on the card.",
+                "The claim response refers to a claim that is not on the card.",
                 (entry, change, card) -> field(entry)
                         .filter(field -> entry.resource().has(field)
                                 && claim(entry, change, card).isEmpty())
@@ -40,7 +40,7 @@ public final class ClaimResponseRules {
     public static ReviewRule hasClaimReference() {
         return perEntry(
                 "answer-without-claim",
-                "The answer does not say which claim it answers.",
+                "The claim response does not refer to a claim.",
                 (entry, change, card) -> field(entry)
                         .filter(field -> !entry.resource().has(field))
                         .map(field -> ""));
@@ -50,14 +50,16 @@ public final class ClaimResponseRules {
     public static ReviewRule matches(RuleSettings settings) {
         return responseRule(
                 "answer-differs",
-                "The answer repeats another type, submitted amount or visit than the claim has.",
+                "The claim response differs from the claim in its type, submitted amount or encounter.",
                 (response, claim) -> differences(response, claim, settings));
     }
 
     /** Checks that a response has the items and diagnoses of its claim. Some insurers bundle or split them. */
     public static ReviewRule sameItems() {
         return responseRule(
-                "answer-items-differ", "The answer has other items or diagnoses than the claim.", (response, claim) -> {
+                "answer-items-differ",
+                "The claim response lists different items or diagnoses than the claim.",
+                (response, claim) -> {
                     Stream<String> items =
                             codes(response, "item").equals(codes(claim, "item")) ? Stream.empty() : Stream.of("/item");
                     Stream<String> diagnoses = ids(claim, "diagnosis.diagnosisReference")
@@ -72,7 +74,7 @@ public final class ClaimResponseRules {
     public static ReviewRule paysNoMore(RuleSettings settings) {
         return responseRule(
                 "answer-pays-more",
-                "The answer pays more than the claim's total.",
+                "The payment in the claim response exceeds the claim's total, or uses a different currency.",
                 (response, claim) -> Money.of(response.path("payment").path("amount"))
                         .filter(paid -> Money.of(claim.path("total"))
                                 .filter(total -> !paid.isComparable(total) || paid.exceeds(total, settings.cents()))

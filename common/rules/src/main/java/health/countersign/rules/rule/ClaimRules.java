@@ -39,7 +39,7 @@ public final class ClaimRules {
     public static ReviewRule billsCare() {
         return claimRule(
                 "claim-without-care",
-                "The claim names no care of this card that it bills.",
+                "The claim does not bill for any care that is recorded on this card.",
                 (claim, change, card) -> DuplicateClaimDetector.isBill(claim.resource())
                                 && UniquenessKeys.of(claim, change).isEmpty()
                         ? Stream.of("")
@@ -52,7 +52,7 @@ public final class ClaimRules {
     public static ReviewRule citesCare() {
         return claimRule(
                 "care-uncited",
-                "The claim bills care without a citation that proves that it is confirmed.",
+                "The claim bills for care without a citation proving that the care was confirmed.",
                 (claim, change, card) -> uncited(claim, change, card)
                         .filter(found -> isBilled(found, claim))
                         .map(FoundReference::pointer));
@@ -65,7 +65,7 @@ public final class ClaimRules {
     public static ReviewRule citesSupport() {
         return claimRule(
                 "support-uncited",
-                "The claim names a diagnosis, a document or planned care without a citation.",
+                "The claim refers to a diagnosis, a document or planned care without a citation as proof.",
                 (claim, change, card) -> uncited(claim, change, card)
                         .filter(found -> !isBilled(found, claim))
                         .map(FoundReference::pointer));
@@ -78,7 +78,7 @@ public final class ClaimRules {
     public static ReviewRule careNotWithdrawn() {
         return claimRule(
                 "care-withdrawn",
-                "The care that the claim cites was entered in error.",
+                "The claim cites care that is marked as entered in error.",
                 (claim, change, card) -> CareCitations.requiredBy(claim.resource())
                         .filter(found -> card.find(found.reference())
                                 .filter(care -> care.resource()
@@ -93,7 +93,7 @@ public final class ClaimRules {
     public static ReviewRule careCurrent() {
         return claimRule(
                 "citation-outdated",
-                "The care that the claim cites has been corrected since.",
+                "The care that the claim cites has been corrected since it was cited.",
                 (claim, change, card) -> CareCitations.requiredBy(claim.resource())
                         .filter(found -> isOutdated(found.reference(), change, card))
                         .map(FoundReference::pointer));
@@ -105,7 +105,7 @@ public final class ClaimRules {
     public static ReviewRule sameCode() {
         return claimRule(
                 "care-code-differs",
-                "An item bills another code than the cited care has.",
+                "The code of a claim item differs from the code of the care that it cites.",
                 (claim, change, card) -> FieldPath.of("item")
                         .locate(claim.resource())
                         .filter(item -> billedByItem(claim.resource(), item.node())
@@ -120,7 +120,7 @@ public final class ClaimRules {
     public static ReviewRule sameVisit() {
         return claimRule(
                 "care-of-another-visit",
-                "The cited care belongs to another visit than the claim.",
+                "The cited care belongs to a different encounter than the claim.",
                 (claim, change, card) -> {
                     Set<String> visits = CareCitations.at(claim.resource(), VISITS)
                             .map(found -> found.reference().id())
@@ -139,7 +139,7 @@ public final class ClaimRules {
     public static ReviewRule sameTime() {
         return claimRule(
                 "claim-period-differs",
-                "The visit that the claim cites was not in the claim's billable period.",
+                "The encounter that the claim cites is outside the claim's billable period.",
                 (claim, change, card) -> CareCitations.at(claim.resource(), VISITS)
                         .filter(found -> change.findCitation(found.reference())
                                 .filter(visit -> isOutsideBillablePeriod(claim, visit))
@@ -151,7 +151,7 @@ public final class ClaimRules {
     public static ReviewRule replacesOwn() {
         return claimRule(
                 "replaces-foreign-claim",
-                "The claim replaces one of another provider.",
+                "The claim replaces a claim from a different provider.",
                 (claim, change, card) -> ClaimReplacement.priors(claim.resource())
                         .filter(prior -> ClaimReference.find(prior.node(), change, card)
                                 .filter(earlier -> !ClaimReplacement.sameProvider(claim.resource(), earlier.resource()))

@@ -16,7 +16,7 @@ public final class CorrectionRules {
     public static ReviewRule hasBaseVersion() {
         return perEntry(
                 "correction-without-version",
-                "The entry is already on the card, and the correction does not name the version that it corrects.",
+                "The entry is already on the card, but the change does not specify which version it corrects.",
                 (entry, change, card) ->
                         isOnCard(entry, card) && change.base(entry.name()).isEmpty() ? Stream.of("") : Stream.empty());
     }
@@ -25,7 +25,7 @@ public final class CorrectionRules {
     public static ReviewRule targetExists() {
         return perEntry(
                 "correction-of-nothing",
-                "The change names a version of an entry that is not on the card.",
+                "The change corrects an entry that is not on the card.",
                 (entry, change, card) ->
                         !isOnCard(entry, card) && change.base(entry.name()).isPresent()
                                 ? Stream.of("")

@@ -31,7 +31,7 @@ public final class CoverageRules {
     public static ReviewRule inForce() {
         return perEntry(
                 "coverage-not-in-force",
-                "The coverage was not in force when the care was given.",
+                "The coverage was not in force on the date of service.",
                 (entry, change, card) -> coverages(entry, change, card)
                         .filter(known -> !inForce(known.coverage(), entry.resource()))
                         .map(ReferencedCoverage::pointer));
@@ -41,7 +41,7 @@ public final class CoverageRules {
     public static ReviewRule coversPatient() {
         return perEntry(
                 "coverage-of-another",
-                "The coverage is another person's.",
+                "The coverage's beneficiary is not this patient.",
                 (entry, change, card) -> coverages(entry, change, card)
                         .filter(known -> isOtherPerson(known.coverage().path("beneficiary"), entry, change, card))
                         .map(ReferencedCoverage::pointer));

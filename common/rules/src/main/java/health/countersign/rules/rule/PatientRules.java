@@ -34,7 +34,7 @@ final class PatientRules {
     static ReviewRule samePatient() {
         return perEntry(
                 "patient-foreign",
-                "The entry, or what it cites, is about another person than the card.",
+                "The entry, or the care that it cites, is about someone other than the card's patient.",
                 (entry, change, card) -> CardPatient.of(change, card).stream()
                         .flatMap(person -> Stream.concat(
                                 subjects(entry, change, card, person, Referent.ANOTHER),
@@ -48,7 +48,7 @@ final class PatientRules {
     static ReviewRule certainPatient() {
         return perEntry(
                 "patient-uncertain",
-                "The entry names the person whom it is about in a way that the card cannot confirm.",
+                "The entry's subject cannot be confirmed to be the card's patient.",
                 (entry, change, card) -> CardPatient.of(change, card).stream()
                         .flatMap(person -> Stream.of(Referent.UNKNOWN, Referent.PROBABLY)
                                 .flatMap(referent -> subjects(entry, change, card, person, referent))));
@@ -61,7 +61,7 @@ final class PatientRules {
     static ReviewRule onePatient() {
         return perEntry(
                 "patient-second",
-                "The card already is about another person, or it is not certain that this is the same one.",
+                "The card already has a patient, and this Patient is a different person or not a certain match.",
                 (entry, change, card) -> entry.type().equals(PATIENT) && isOtherPerson(entry, change, card)
                         ? Stream.of("")
                         : Stream.empty());

@@ -48,7 +48,7 @@ public final class PaymentRules {
     public static ReviewRule claimExists() {
         return perEntry(
                 "payment-names-no-claim",
-                "The payment names no claim that is on the card.",
+                "The payment does not refer to a claim on the card.",
                 (entry, change, card) -> unresolvedClaims(entry, change, card));
     }
 
@@ -56,7 +56,7 @@ public final class PaymentRules {
     public static ReviewRule paidOnce() {
         return noticeRule(
                 "paid-twice",
-                "The same payment of the claim is already recorded.",
+                "This payment has already been recorded for the claim.",
                 (notice, change, card) ->
                         otherPayments(notice, change, card).anyMatch(other -> samePayment(other, notice))
                                 ? Stream.of("/payment")
@@ -70,7 +70,7 @@ public final class PaymentRules {
     public static ReviewRule claimNotReplaced() {
         return perEntry(
                 "claim-replaced",
-                "The payment is for a claim that another one has replaced.",
+                "The payment is for a claim that has been replaced by another claim.",
                 (entry, change, card) -> entry.isWithdrawn() || PAYMENT_FIELDS.get(entry.type()) == null
                         ? Stream.empty()
                         : PAYMENT_FIELDS
@@ -114,7 +114,7 @@ public final class PaymentRules {
     public static ReviewRule withinClaim(RuleSettings settings) {
         return noticeRule(
                 "payment-exceeds-claim",
-                "This payment and those before it exceed the claim's total in its currency.",
+                "This payment and earlier payments in the claim's currency together exceed the claim's total.",
                 (notice, change, card) ->
                         exceeds(notice, change, card, settings) ? Stream.of("/amount") : Stream.empty());
     }
@@ -123,7 +123,7 @@ public final class PaymentRules {
     public static ReviewRule sameCurrency() {
         return noticeRule(
                 "payment-currency-differs",
-                "The payment is in another currency than the claim's total.",
+                "The payment uses a different currency than the claim's total.",
                 (notice, change, card) -> amount(notice)
                         .filter(paid -> total(notice, change, card)
                                 .filter(total -> !paid.isComparable(total))

@@ -28,13 +28,16 @@ public final class ReferenceRules {
 
     /** Checks that references within the card point to an entry that is committed or was proposed earlier. */
     public static ReviewRule resolvable() {
-        return perEntry("reference-unresolved", "A reference within the card leads nowhere.", (entry, change, card) -> {
-            Map<FhirReference, Boolean> cache = new HashMap<>();
-            return FoundReference.in(entry.resource())
-                    .filter(found -> cache.computeIfAbsent(
-                            found.reference(), reference -> isDangling(reference, entry, change, card)))
-                    .map(FoundReference::pointer);
-        });
+        return perEntry(
+                "reference-unresolved",
+                "A reference points to an entry that is not on the card.",
+                (entry, change, card) -> {
+                    Map<FhirReference, Boolean> cache = new HashMap<>();
+                    return FoundReference.in(entry.resource())
+                            .filter(found -> cache.computeIfAbsent(
+                                    found.reference(), reference -> isDangling(reference, entry, change, card)))
+                            .map(FoundReference::pointer);
+                });
     }
 
     /**
@@ -44,7 +47,7 @@ public final class ReferenceRules {
     public static ReviewRule notExternal() {
         return perEntry(
                 "reference-outside",
-                "What is about a person is referred to by a search or on another server, not by id within the card.",
+                "A reference to patient data uses a search or another server instead of an id on the card.",
                 (entry, change, card) -> FoundReference.in(entry.resource())
                         .filter(found -> isExternal(found.reference()) && isPatientSpecific(found.reference()))
                         .filter(found -> !found.reference().type().equals(Optional.of(PATIENT))
@@ -56,7 +59,7 @@ public final class ReferenceRules {
     public static ReviewRule knownFormat() {
         return perEntry(
                 "reference-form-unknown",
-                "A reference has no form that this organization understands.",
+                "A reference has a format that this organization does not recognize.",
                 (entry, change, card) -> FoundReference.in(entry.resource())
                         .filter(found -> isExternal(found.reference())
                                 && found.reference().type().isEmpty())

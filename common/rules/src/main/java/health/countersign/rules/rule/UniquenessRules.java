@@ -31,7 +31,8 @@ public final class UniquenessRules {
     public static ReviewRule allFactsTouched() {
         return perEntry(
                 "fact-untouched",
-                "The change does not touch a fact that it changes, so that a second one like it would not collide.",
+                "The change modifies an entry or fact without declaring a touch for it, so a conflicting"
+                        + " change would go undetected.",
                 (entry, change, card) -> change.touches().keySet().containsAll(requiredTouches(entry, change))
                         ? Stream.empty()
                         : Stream.of(""));
@@ -41,7 +42,7 @@ public final class UniquenessRules {
     public static ReviewRule noExtraTouches() {
         String code = "touch-unfounded";
         return new ReviewRule.FunctionRule(
-                code, "The change touches something that it does not change.", (change, card) -> {
+                code, "The change declares a touch for something that it does not modify.", (change, card) -> {
                     Set<String> justified = new HashSet<>();
                     change.entries().forEach(entry -> justified.addAll(requiredTouches(entry, change)));
                     return change.touches().keySet().stream()
@@ -53,7 +54,7 @@ public final class UniquenessRules {
 
     /** Requires that each provider bills the same care only once. */
     public static ReviewRule billedOnce() {
-        return once("billed", "billed-twice", "Another claim that still stands bills the same care.");
+        return once("billed", "billed-twice", "Another active claim already bills for the same care.");
     }
 
     /** Requires that each payer issues only one explanation of benefit per claim. */
@@ -61,15 +62,13 @@ public final class UniquenessRules {
         return once(
                 "answer",
                 "answered-twice",
-                "Another explanation of benefit of the same payer answers the claim and still stands.");
+                "The same payer already has an active explanation of benefit for this claim.");
     }
 
     /** Requires that each payer issues only one claim response per claim. */
     public static ReviewRule respondedOnce() {
         return once(
-                "response",
-                "responded-twice",
-                "Another response of the same payer answers the claim and still stands.");
+                "response", "responded-twice", "The same payer already has an active claim response for this claim.");
     }
 
     private static ReviewRule once(String kind, String code, String message) {

@@ -25,7 +25,8 @@ public record BrowserModules(Path directory) {
     /** Copies a script to the directory, together with the files that the record page serves. */
     public static BrowserModules withVerifier(Path directory, String script) throws IOException {
         for (Map.Entry<String, WebFile> file : RecordPage.FILES.files().entrySet()) {
-            Files.write(directory.resolve(file.getKey()), file.getValue().bytes().getBytes());
+            Files.write(
+                    directory.resolve(file.getKey()), file.getValue().bytes().getBytes());
         }
         return copyTo(directory, List.of(script));
     }

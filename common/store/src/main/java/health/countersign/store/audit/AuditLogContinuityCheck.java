@@ -149,9 +149,9 @@ public record AuditLogContinuityCheck(Session session) {
 
     private static StoreException missingLogError(String location) {
         return new StoreException(
-                "the record of who read what is missing: this organization had one, and it is not in " + location
-                        + ". Put it back, or correct the settings. Only if it is lost for good, set 'store.new-record'"
-                        + " to the date of today, and a new one begins",
+                "the access audit log is missing: this organization had one, but it was not found in " + location
+                        + ". Restore it, or correct the store settings. Only if it is permanently lost, set"
+                        + " 'store.new-record' to today's date to start a new audit log",
                 null);
     }
 }

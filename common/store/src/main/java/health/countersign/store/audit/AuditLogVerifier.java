@@ -47,7 +47,7 @@ public final class AuditLogVerifier {
         try (Session session = new Session(source.getConnection())) {
             return session.inSnapshot(snapshot -> verifyChain(snapshot, new HashChainVerifier(expectedHash)));
         } catch (SQLException e) {
-            throw new StoreException("cannot open the record of reads", e);
+            throw new StoreException("cannot open the access audit log", e);
         }
     }
 

@@ -45,10 +45,11 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
                 || entries.isEmpty()
                 || entries.size() > MAX_ENTRIES) {
             throw new IllegalArgumentException(
-                    "a content must have a seed, a reason and 1 to " + MAX_ENTRIES + " entries");
+                    "a change's content must have a valid seed, a reason within the length limit and 1" + " to "
+                            + MAX_ENTRIES + " entries");
         }
         if (names.size() != entries.size() + facts.size()) {
-            throw new IllegalArgumentException("a content holds each entry and each fact once");
+            throw new IllegalArgumentException("a change's content must not contain duplicate entries or facts");
         }
     }
 
@@ -64,7 +65,8 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
             JsonNode resource = FhirJson.read(body.array());
             if (!type.equals(resource.path("resourceType").asText(""))
                     || !id.equals(resource.path("id").asText(""))) {
-                throw new MalformedException("/entries", "an entry is not of the type and id that it is said to be");
+                throw new MalformedException(
+                        "/entries", "an entry's resource does not match the entry's declared type and id");
             }
             return resource;
         }
@@ -88,7 +90,8 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
          */
         private static String requireStorable(String name) {
             if (name.length() > MAX_NAME || name.indexOf('\0') >= 0) {
-                throw new IllegalArgumentException("a name is at most " + MAX_NAME + " characters, none of them NUL");
+                throw new IllegalArgumentException(
+                        "an entry's type or id must have at most " + MAX_NAME + " characters and must not contain NUL");
             }
             return name;
         }
@@ -145,7 +148,7 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
             fields.end();
             return content;
         } catch (MalformedJsonException | IllegalArgumentException e) {
-            throw new MalformedException("", "the content is malformed");
+            throw new MalformedException("", "the decrypted content of the change is malformed");
         }
     }
 }

@@ -42,7 +42,7 @@ public final class ContentCipher {
                     cipher(Cipher.ENCRYPT_MODE, sectionKey, salt, header).doFinal(plain);
             return Bytes.of(Arrays.concatenate(salt, sealed));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES-GCM", e);
+            throw new IllegalStateException("AES-GCM encryption failed unexpectedly", e);
         }
     }
 
@@ -58,7 +58,7 @@ public final class ContentCipher {
         } catch (AEADBadTagException badTag) {
             return Optional.empty();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES-GCM", e);
+            throw new IllegalStateException("AES-GCM decryption failed unexpectedly", e);
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 public record AttachmentSettings(Optional<Path> directory, Optional<S3> s3) {
     public AttachmentSettings {
         if (directory.isPresent() == s3.isPresent()) {
-            throw new IllegalArgumentException("needs either 'directory' or 's3', and not both");
+            throw new IllegalArgumentException("exactly one of 'directory' and 's3' must be set");
         }
     }
 

@@ -313,7 +313,7 @@ public final class GroupCommitWriter implements AutoCloseable {
      * started.
      */
     private void rejectQueued() {
-        reject(new StoreUnavailableException("the database does not respond", null));
+        reject(new StoreUnavailableException("the database is not responding", null));
     }
 
     private void rejectAsClosed() {

@@ -77,13 +77,13 @@ final class JournaledTransaction {
                         write -> session.update(write.sql(), write.arguments().toArray()));
             }
         } catch (IOException e) {
-            throw new StoreUnavailableException("cannot read the journal", e);
+            throw new StoreUnavailableException("cannot read the read model's write journal", e);
         } catch (StoreUnavailableException unavailable) {
             throw unavailable;
         } catch (StoreException e) {
             throw new StoreException(
-                    "an earlier version changed this read model after a crash: delete the read model,"
-                            + " and it is rebuilt from Kafka and the ledger",
+                    "cannot replay the write journal: an older release modified this read model after a"
+                            + " crash. Delete the read model; it will be rebuilt from Kafka and the ledger",
                     e);
         }
         session.pendingWrites().clear();
@@ -110,7 +110,7 @@ final class JournaledTransaction {
             }
             return maxMillis;
         } catch (IOException e) {
-            throw new StoreUnavailableException("cannot write the journal", e);
+            throw new StoreUnavailableException("cannot append to the read model's write journal", e);
         }
     }
 

@@ -69,8 +69,9 @@ record Migrations(Map<String, String> placeholders) {
             migrations.load().migrate();
         } catch (FlywayValidateException changed) {
             throw new IllegalStateException(
-                    "this read model was created by a build before the first release: delete it, and it is rebuilt from"
-                            + " Kafka and the ledger; the record of reads is stored separately and stays",
+                    "cannot migrate this read model: it was created by a pre-release build. Delete it;"
+                            + " it will be rebuilt from Kafka and the ledger."
+                            + " The access audit log is stored separately and is not affected",
                     changed);
         }
     }

@@ -136,7 +136,7 @@ public final class PostgresEngine implements DatabaseDialect {
             mark.remove(session);
             release(session);
         } catch (StoreException unavailable) {
-            LOG.atInfo().log("the database was unavailable while its store was closed");
+            LOG.atInfo().log("failed to remove the commit marker while closing the store: the database is unavailable");
         }
         writer.close();
         readers.close();
@@ -144,7 +144,7 @@ public final class PostgresEngine implements DatabaseDialect {
 
     /** Returns whether the last transaction was committed. Retries until the database responds. */
     private boolean wasCommitted(Runnable onUnknown) {
-        LOG.atWarn().log("the connection broke during a commit; checking whether it succeeded");
+        LOG.atWarn().log("lost the database connection during a commit; checking whether the commit succeeded");
         while (!aborted) {
             try {
                 return checkCommitMark();

@@ -42,13 +42,14 @@ public record PostgresSettings(
             throw new IllegalArgumentException("'url' must not contain a user or a password: set them separately");
         }
         if (!SCHEMA.matcher(schema).matches()) {
-            throw new IllegalArgumentException("'schema' must be lower-case letters, digits and '_'");
+            throw new IllegalArgumentException("'schema' must contain only lowercase letters, digits and '_'");
         }
         if (readers < 1 || readers > MAX_READERS) {
-            throw new IllegalArgumentException("'readers' must be 1 to " + MAX_READERS);
+            throw new IllegalArgumentException("'readers' must be between 1 and " + MAX_READERS);
         }
         if (migrator.filter(login -> login.user().equals(user)).isPresent()) {
-            throw new IllegalArgumentException("'migrator' must differ from 'user', or be left out");
+            throw new IllegalArgumentException(
+                    "'migrator' must be omitted, or name a different database user than 'user'");
         }
     }
 
@@ -90,7 +91,8 @@ public record PostgresSettings(
                 }
             }
             if (socket.compareTo(statement) <= 0 || socket.compareTo(lock) <= 0) {
-                throw new IllegalArgumentException("'socket' must be longer than 'statement' and 'lock'");
+                throw new IllegalArgumentException(
+                        "the 'socket' timeout must be longer than the 'statement' and 'lock' timeouts");
             }
         }
     }

@@ -115,7 +115,7 @@ public final class SqliteEngine implements DatabaseDialect {
             return idle.take();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new StoreException("interrupted while waiting for a connection", e);
+            throw new StoreException("interrupted while waiting for a database connection", e);
         }
     }
 
@@ -155,7 +155,7 @@ public final class SqliteEngine implements DatabaseDialect {
             transaction.persist(true);
         } catch (SQLException | IOException | StoreException e) {
             transaction.rollback();
-            throw new StoreUnavailableException("cannot rewrite the store's files", e);
+            throw new StoreUnavailableException("cannot rewrite the SQLite files to purge erased data", e);
         }
     }
 
@@ -166,7 +166,8 @@ public final class SqliteEngine implements DatabaseDialect {
             statement.execute("VACUUM");
             try (ResultSet checkpoint = statement.executeQuery("PRAGMA wal_checkpoint(TRUNCATE)")) {
                 if (!checkpoint.next() || checkpoint.getInt(1) != 0) {
-                    throw new StoreUnavailableException("a reader still uses the write-ahead log", null);
+                    throw new StoreUnavailableException(
+                            "cannot truncate the write-ahead log: a reader is still using it", null);
                 }
             }
         }

@@ -16,7 +16,7 @@ public class StoreException extends RuntimeException {
 
     /** Converts a database failure. A transient failure becomes a {@link StoreUnavailableException}. */
     static StoreException of(SQLException cause) {
-        String message = "the store failed: "
+        String message = "a database operation failed: "
                 + sqliteCode(cause).map(SQLiteErrorCode::name).orElseGet(() -> "SQL state " + cause.getSQLState());
         return StoreUnavailableException.isTransient(cause)
                 ? new StoreUnavailableException(message, cause)

@@ -26,7 +26,7 @@ public record StoreSettings(
     public StoreSettings {
         newRecord.ifPresent(StoreSettings::parseDate);
         if (sqlite.isPresent() == postgres.isPresent()) {
-            throw new IllegalArgumentException("needs either 'sqlite' or 'postgres', and not both");
+            throw new IllegalArgumentException("exactly one of 'sqlite' and 'postgres' must be set");
         }
     }
 

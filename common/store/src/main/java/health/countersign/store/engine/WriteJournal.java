@@ -169,7 +169,8 @@ final class WriteJournal implements AutoCloseable {
             out.writeByte(BYTES);
             putBytes(out, array);
         } else {
-            throw new IllegalArgumentException("a journal cannot keep a " + argument.getClass());
+            throw new IllegalArgumentException(
+                    "unsupported argument type for the write journal: " + argument.getClass());
         }
     }
 
@@ -199,7 +200,7 @@ final class WriteJournal implements AutoCloseable {
             case NUMBER -> in.readLong();
             case TEXT -> text(in);
             case BYTES -> in.readNBytes(in.readInt());
-            default -> throw new IOException("a journal has no values of kind " + kind);
+            default -> throw new IOException("the write journal contains an unknown value type: " + kind);
         };
     }
 

@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  * are applied first and the others in ledger order: a new link never displaces an older one.
  */
 final class LinkGraph {
-    private static final String DECIDED = "A person has decided that two of these records belong to different people.";
+    private static final String DECIDED =
+            "A reviewer has decided that two of these records belong to different people.";
 
     /**
      * A link before its review.

@@ -31,7 +31,7 @@ public record IdempotencyKeyTable(Session session) {
         private final transient StoredResult result;
 
         DuplicateRequestException(Key key, StoredResult result) {
-            super("another request made this change", null, false, false);
+            super("an earlier request with the same idempotency key already created this change", null, false, false);
             this.key = key;
             this.result = result;
         }

@@ -75,7 +75,8 @@ public record ReviewResponseTable(Session session) {
                 bytes(response),
                 response.change().hex());
         if (updated != 1) {
-            throw new IllegalStateException("change %s was answered already".formatted(response.change()));
+            throw new IllegalStateException(
+                    "this organization has already responded to change %s".formatted(response.change()));
         }
     }
 

@@ -21,7 +21,7 @@ public record BrokerSettings(Path directory, int port, int advertisedPort, Broke
 
     private static void requirePort(int port) {
         if (port < 0 || port > 65_535) {
-            throw new IllegalArgumentException("port " + port);
+            throw new IllegalArgumentException("port " + port + " must be between 0 and 65535");
         }
     }
 

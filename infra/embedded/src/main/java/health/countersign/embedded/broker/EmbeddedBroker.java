@@ -70,7 +70,8 @@ public final class EmbeddedBroker implements AutoCloseable {
         try {
             return KafkaNode.start(KafkaConfig.fromProps(properties, false));
         } catch (RuntimeException e) {
-            throw new EmbeddedStartException("the broker in " + directory + " did not start: " + e.getMessage(), e);
+            throw new EmbeddedStartException(
+                    "failed to start the Kafka broker in " + directory + ": " + e.getMessage(), e);
         }
     }
 
@@ -88,7 +89,8 @@ public final class EmbeddedBroker implements AutoCloseable {
                     .setIgnoreFormatted(true)
                     .run();
         } catch (Exception e) { // Formatter.run declares Exception
-            throw new EmbeddedStartException("cannot prepare " + data + " for the broker: " + e.getMessage(), e);
+            throw new EmbeddedStartException(
+                    "cannot format the Kafka data directory " + data + ": " + e.getMessage(), e);
         }
     }
 

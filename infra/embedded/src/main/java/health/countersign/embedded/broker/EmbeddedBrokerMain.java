@@ -15,20 +15,21 @@ import picocli.CommandLine.Spec;
         version = "embedded-broker 0.1.0",
         description = "Runs a single Kafka broker on this machine. It listens on 127.0.0.1 and has no replicas.")
 public final class EmbeddedBrokerMain implements Callable<Integer> {
-    @Option(names = "--dir", required = true, description = "Directory for the data. It is created if missing.")
+    @Option(names = "--dir", required = true, description = "Data directory. It is created if it does not exist.")
     private Path directory;
 
     @Option(
             names = "--port",
             defaultValue = "9092",
-            description = "Port for clients. With 0, it is the port of the last start, or else a free one (default: "
-                    + "${DEFAULT-VALUE}).")
+            description = "Port for Kafka clients. Use 0 to reuse the previous port if it is free, or else pick"
+                    + " any free port (default: ${DEFAULT-VALUE}).")
     private int port;
 
     @Option(
             names = "--durability",
             defaultValue = "PROCESS_CRASH",
-            description = "What acknowledged records survive: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+            description = "Type of failure that acknowledged records survive: ${COMPLETION-CANDIDATES} (default:"
+                    + " ${DEFAULT-VALUE}).")
     private BrokerDurability durability;
 
     @Spec

@@ -8,7 +8,10 @@ record Block(long height, List<Transaction> transactions) {
     Block {
         transactions = List.copyOf(transactions);
         if (height < 1 || transactions.isEmpty()) {
-            throw new IllegalArgumentException("block %d of %d".formatted(height, transactions.size()));
+            throw new IllegalArgumentException(
+                    ("a block must have a positive height and at least one transaction, but has height %d"
+                                    + " and %d transactions")
+                            .formatted(height, transactions.size()));
         }
     }
 }

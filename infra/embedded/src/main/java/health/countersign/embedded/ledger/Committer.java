@@ -54,10 +54,10 @@ final class Committer implements AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
             // After a failed write, the state of the disk is unknown. Writing must not resume before a restart.
-            LOG.error("the ledger's store failed, nothing more is committed until a restart", e);
+            LOG.error("the ledger store failed; no transactions will be committed until the node is restarted", e);
         } finally {
             mempool.close();
-            fail(mempool.takeAll(), new IllegalStateException("the ledger does not commit any more"));
+            fail(mempool.takeAll(), new IllegalStateException("the ledger has stopped committing transactions"));
         }
     }
 

@@ -17,28 +17,28 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = "embedded-ledger 0.1.0",
         description = {
-            "Runs a ledger with a single node on this machine, with the HTTP API of BigchainDB 2.2.",
+            "Runs a single-node ledger with the HTTP API of BigchainDB 2.2 on this machine.",
             "It listens on 127.0.0.1 and has no replicas and no Byzantine fault tolerance."
         })
 public final class EmbeddedLedgerMain implements Callable<Integer> {
     private static final int START_SECONDS = 60;
     private static final int STOP_SECONDS = 30;
 
-    @Option(names = "--dir", required = true, description = "Directory for the data. It is created if missing.")
+    @Option(names = "--dir", required = true, description = "Data directory. It is created if it does not exist.")
     private Path directory;
 
     @Option(
             names = "--port",
             defaultValue = "9984",
-            description =
-                    "Port of the HTTP API. With 0, it is the port of the last start, or else a free one (default: "
-                            + "${DEFAULT-VALUE}).")
+            description = "Port for the HTTP API. Use 0 to reuse the previous port if it is free, or else pick"
+                    + " any free port (default: ${DEFAULT-VALUE}).")
     private int port;
 
     @Option(
             names = "--events-port",
             defaultValue = "9985",
-            description = "Port of the event stream. 0 has the same meaning (default: ${DEFAULT-VALUE}).")
+            description = "Port for the event stream. Use 0 to reuse the previous port if it is free, or else"
+                    + " pick any free port (default: ${DEFAULT-VALUE}).")
     private int eventsPort;
 
     @Spec

@@ -78,7 +78,7 @@ final class EventStream {
             return;
         }
         if (socket.writeQueueFull()) {
-            socket.close(TRY_AGAIN_LATER, "too slow: reconnect and read the missed blocks");
+            socket.close(TRY_AGAIN_LATER, "the subscriber is too slow; reconnect and read the missed blocks");
         } else {
             events.forEach(socket::writeTextMessage);
         }
@@ -88,7 +88,8 @@ final class EventStream {
     Future<Void> close(int graceSeconds) {
         return onContext(() -> {
             List.copyOf(subscribers)
-                    .forEach(subscriber -> subscriber.onSuccess(socket -> socket.close(GOING_AWAY, "the node stops")));
+                    .forEach(subscriber -> subscriber.onSuccess(
+                            socket -> socket.close(GOING_AWAY, "the ledger node is shutting down")));
             return server == null ? Future.succeededFuture() : server.shutdown(graceSeconds, TimeUnit.SECONDS);
         });
     }

@@ -17,7 +17,7 @@ public record LedgerSettings(Path directory, int port, int eventsPort) {
         requirePort(port);
         requirePort(eventsPort);
         if (port != 0 && port == eventsPort) {
-            throw new IllegalArgumentException("port " + port + " cannot serve both API and events");
+            throw new IllegalArgumentException("the HTTP API and the event stream cannot both use port " + port);
         }
     }
 
@@ -28,7 +28,7 @@ public record LedgerSettings(Path directory, int port, int eventsPort) {
 
     private static void requirePort(int port) {
         if (port < 0 || port > 65_535) {
-            throw new IllegalArgumentException("port " + port);
+            throw new IllegalArgumentException("port " + port + " must be between 0 and 65535");
         }
     }
 }

@@ -56,7 +56,8 @@ final class LedgerStore implements CommittedTransactions, AutoCloseable {
      */
     void append(Block block) {
         if (block.height() != height + 1) {
-            throw new IllegalArgumentException("block %d after %d".formatted(block.height(), height));
+            throw new IllegalArgumentException("cannot append block %d after block %d: heights must be consecutive"
+                    .formatted(block.height(), height));
         }
         try (WriteBatch batch = new WriteBatch()) {
             ByteBuffer ids = ByteBuffer.allocate(block.transactions().size() * StoreKeys.ID_BYTES);

@@ -13,8 +13,9 @@ import java.util.Map;
 record NodeDescription(String streams, String validatorKey) {
     private static final String SOFTWARE = "Countersign embedded ledger node";
     private static final String PROTOCOL = "the HTTP API and event stream of BigchainDB 2.2.2";
-    private static final String WARNING = "one node: no replicas, no Byzantine fault tolerance;"
-            + " whoever holds its directory can rewrite history, so verify what you read";
+    private static final String WARNING =
+            "single node with no replicas and no Byzantine fault tolerance; anyone who can write to its"
+                    + " data directory can rewrite history, so verify the data that you read";
     private static final long POWER = 10;
 
     Map<String, Object> root() {

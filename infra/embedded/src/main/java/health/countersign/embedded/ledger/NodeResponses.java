@@ -83,9 +83,13 @@ final class NodeResponses {
     private static void handleOtherFailure(RoutingContext context, Throwable failure) {
         int status = failure instanceof HttpException http ? http.getStatusCode() : context.statusCode();
         switch (status) {
-            case 413 -> error(context, status, "The body is longer than 10 MB");
+            case 413 -> error(context, status, "The request body exceeds the limit of 10 MB");
             default -> {
-                LOG.error("unexpected failure of {} {}", context.request().method(), context.normalizedPath(), failure);
+                LOG.error(
+                        "unexpected error while handling {} {}",
+                        context.request().method(),
+                        context.normalizedPath(),
+                        failure);
                 error(context, 500, INTERNAL_ERROR);
             }
         }

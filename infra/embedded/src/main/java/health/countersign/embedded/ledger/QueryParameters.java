@@ -94,7 +94,7 @@ record QueryParameters(RoutingContext context) {
     }
 
     private static Integer number(String text) {
-        require(text.matches("[0-9]{1,9}"), "not a number: 0 to 999999999");
+        require(text.matches("[0-9]{1,9}"), "must be an integer between 0 and 999999999");
         return Integer.valueOf(text);
     }
 

@@ -105,7 +105,8 @@ final class StoreFiles implements AutoCloseable {
             db.put(durable, FORMAT, FORMAT_1);
         } else if (!Arrays.equals(format, FORMAT_1)) {
             close();
-            throw new EmbeddedStartException("the ledger in " + directory + " was written by another version");
+            throw new EmbeddedStartException("the ledger in " + directory
+                    + " has an unsupported storage format; it was written by a different version of this" + " program");
         }
     }
 

@@ -52,7 +52,7 @@ final class TextSearch {
 
     private byte[] find(Stream<String> ids, String field, Function<Transaction, Object> part, String words, int limit) {
         if (!permit.tryAcquire()) {
-            throw new TransactionAdmission.NotAdmittedException(503, "another search is under way: try again");
+            throw new TransactionAdmission.NotAdmittedException(503, "another search is in progress; try again later");
         }
         try {
             return scan(ids, field, part, words, limit);
@@ -98,7 +98,7 @@ final class TextSearch {
     private static void requireBounded(long bytes) {
         if (bytes > MAX_BYTES) {
             throw new TransactionAdmission.NotAdmittedException(
-                    400, "(OperationError): too much is found: give a limit");
+                    400, "(OperationError): the search result is too large; reduce it with the 'limit' parameter");
         }
     }
 }

@@ -42,7 +42,8 @@ final class TransactionAdmission {
             case TAKEN -> {}
             case ALREADY_THERE -> throw new NotAdmittedException(400, "Internal error - Tx already exists in cache");
             case FULL -> throw new NotAdmittedException(500, "Internal error - mempool is full");
-            case CLOSED -> throw new NotAdmittedException(503, "the node is stopping, or its store failed");
+            case CLOSED ->
+                throw new NotAdmittedException(503, "the ledger node is shutting down, or its store has failed");
         }
     }
 

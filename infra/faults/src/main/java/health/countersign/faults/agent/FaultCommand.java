@@ -15,7 +15,7 @@ public record FaultCommand(Optional<KillPoint> point, int pass, long clockMillis
 
     public FaultCommand {
         if (pass < 1) {
-            throw new IllegalArgumentException("a pass is counted from 1");
+            throw new IllegalArgumentException("pass must be at least 1");
         }
     }
 

@@ -109,7 +109,7 @@ public final class EvidenceCollector {
             }
             system.vertx().timer(POLL.toMillis()).await();
         }
-        throw new IllegalStateException("the ledger's nodes tell lane %s differently: %s transactions"
+        throw new IllegalStateException("the ledger nodes disagree on the transactions of lane %s; count per node: %s"
                 .formatted(lane, byNode.stream().map(List::size).toList()));
     }
 
@@ -149,7 +149,7 @@ public final class EvidenceCollector {
             cards.stream().sorted().limit(CARDS_IN_PACK).forEach(card -> arguments.addAll(List.of("--card", card)));
             int exit = CountersignMain.commandLine().execute(arguments.toArray(String[]::new));
             if (exit != 0) {
-                throw new IllegalStateException("no pack was written, exit " + exit);
+                throw new IllegalStateException("failed to export the pack: exit code " + exit);
             }
         });
     }

@@ -68,7 +68,7 @@ public final class InvariantChecker {
             changes.addAll(lane.changes());
             for (LedgerLane.Change change : lane.changes()) {
                 if (committed.put(change.id(), change.card()) != null) {
-                    addViolation("I3", "%s is committed twice".formatted(change.id()));
+                    addViolation("I3", "change %s was committed twice".formatted(change.id()));
                 }
                 cards.computeIfAbsent(change.card(), card -> new ArrayList<>()).add(change.id());
             }
@@ -90,13 +90,13 @@ public final class InvariantChecker {
             // then be rejected instead; either way it is not committed.
             boolean equivalent = replayed && !types.contains("change-committed");
             if (types.size() > 1 && !equivalent) {
-                addViolation("I5", "%s ended in several ways: %s".formatted(change, types));
+                addViolation("I5", "change %s has conflicting outcomes: %s".formatted(change, types));
             }
             if (committed.containsKey(change) && !types.equals(Set.of("change-committed"))) {
-                addViolation("I5", "%s is on the ledger, and was told as %s".formatted(change, types));
+                addViolation("I5", "change %s is on the ledger, but was reported as %s".formatted(change, types));
             }
             if (types.contains("change-committed") && !committed.containsKey(change)) {
-                addViolation("I5", "%s was told as committed and is not on the ledger".formatted(change));
+                addViolation("I5", "change %s was reported as committed, but is not on the ledger".formatted(change));
             }
         });
     }
@@ -146,7 +146,7 @@ public final class InvariantChecker {
                 if (!outcomes.containsKey(change)) {
                     addViolation(
                             "I2",
-                            "%s (%s) was acknowledged and has no outcome"
+                            "change %s (%s) was acknowledged, but has no outcome"
                                     .formatted(change, line.path("kind").asText()));
                 }
             }
@@ -163,7 +163,8 @@ public final class InvariantChecker {
             if (!reported.equals(cards.getOrDefault(card, List.of()))) {
                 addViolation(
                         "I4",
-                        "%s tells the history of card %s in another way than the ledger (%d changes, not %d)"
+                        ("%s reports a history of card %s that differs from the ledger (%d changes"
+                                        + " reported, %d on the ledger)")
                                 .formatted(
                                         file.getFileName(),
                                         card,
@@ -182,7 +183,8 @@ public final class InvariantChecker {
             String change = note.path("change").asText();
             switch (note.path("what").asText()) {
                 case "gap" -> gap = true;
-                case "turned-away" -> addViolation("I6", "%s was turned away for good".formatted(file.getFileName()));
+                case "turned-away" ->
+                    addViolation("I6", "subscriber %s was permanently rejected".formatted(file.getFileName()));
                 case "committed" -> {
                     ended.add(change);
                     reported.computeIfAbsent(note.path("card").asText(), card -> new LinkedHashSet<>())
@@ -192,7 +194,10 @@ public final class InvariantChecker {
                     ended.add(change);
                     if (committed.containsKey(change)) {
                         addViolation(
-                                "I5", "%s was told that %s is not committed".formatted(file.getFileName(), change));
+                                "I5",
+                                ("subscriber %s was notified that change %s was rejected or"
+                                                + " expired, but it is on the ledger")
+                                        .formatted(file.getFileName(), change));
                     }
                 }
                 default -> {}
@@ -208,7 +213,9 @@ public final class InvariantChecker {
         acknowledged.keySet().stream()
                 .filter(change -> !ended.contains(change))
                 .forEach(change -> addViolation(
-                        "I6", "%s was never told what became of %s".formatted(file.getFileName(), change)));
+                        "I6",
+                        "subscriber %s was never notified of the outcome of change %s"
+                                .formatted(file.getFileName(), change)));
     }
 
     private void checkOrder(Path file, String card, List<String> reported) {
@@ -217,7 +224,8 @@ public final class InvariantChecker {
         if (!ledger.equals(reported)) {
             addViolation(
                     "I4",
-                    "%s was told of card %s in another order than the ledger's".formatted(file.getFileName(), card));
+                    "subscriber %s did not receive the commits of card %s in ledger order"
+                            .formatted(file.getFileName(), card));
         }
     }
 }

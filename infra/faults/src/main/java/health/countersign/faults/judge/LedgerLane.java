@@ -75,7 +75,7 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
             }
             String spent = transaction.at("/inputs/0/fulfills/transaction_id").asText();
             if (spending.put(spent, transaction) != null) {
-                violations.add(new Violation("I3", "lane %d: %s is spent twice".formatted(number, spent)));
+                violations.add(new Violation("I3", "lane %d: transaction %s was spent twice".formatted(number, spent)));
             }
         }
         List<Change> changes = new ArrayList<>();
@@ -89,7 +89,9 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
         }
         if (followed != spending.size()) {
             violations.add(new Violation(
-                    "I4", "lane %d: %d transactions hang on nothing".formatted(number, spending.size() - followed)));
+                    "I4",
+                    "lane %d: %d transactions are not connected to the lane's chain"
+                            .formatted(number, spending.size() - followed)));
         }
         return new LedgerLane(List.copyOf(changes), List.copyOf(violations));
     }

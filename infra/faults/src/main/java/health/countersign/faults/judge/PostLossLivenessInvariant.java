@@ -41,7 +41,7 @@ record PostLossLivenessInvariant(String loss, String card) {
             if (!missing.isEmpty()) {
                 violations.add(new Violation(
                         "I11",
-                        "card %s stands still after %s: %d of %d changes are not committed: %s"
+                        "card %s is stalled after %s: %d of %d changes were not committed: %s"
                                 .formatted(key.card(), key.loss(), missing.size(), lines.size(), missing)));
             }
         });

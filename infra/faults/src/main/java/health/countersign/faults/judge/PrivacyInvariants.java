@@ -51,7 +51,9 @@ final class PrivacyInvariants {
                 .map(other -> other.header().path("commitment"))
                 .toList();
         if (group.isArray() && !together.equals(group.valueStream().toList())) {
-            addViolation("I15", "%s is committed without the others of its group".formatted(change.id()));
+            addViolation(
+                    "I15",
+                    "change %s was not committed together with the rest of its group, in order".formatted(change.id()));
         }
     }
 
@@ -60,14 +62,17 @@ final class PrivacyInvariants {
         Change change = changes.get(event.path("change").asText());
         String organization = event.path("organization").asText();
         if (change != null && !change.concerns(organization)) {
-            addViolation("I12", "%s heard of %s, which does not name it".formatted(organization, change.id()));
+            addViolation(
+                    "I12",
+                    "%s received an event for change %s, which does not name that organization"
+                            .formatted(organization, change.id()));
         }
     }
 
     private void checkCommitted(JsonNode written) {
         String change = written.path("change").asText();
         if (!changes.containsKey(change)) {
-            addViolation("I5", "%s was told as committed and is not on the ledger".formatted(change));
+            addViolation("I5", "change %s was reported as committed, but is not on the ledger".formatted(change));
         }
     }
 
@@ -93,7 +98,7 @@ final class PrivacyInvariants {
                         .equals(card.stream().map(Change::id).toList())) {
             addViolation(
                     "I4",
-                    "%s tells the history of card %s in another way than the ledger"
+                    "%s reports a history of card %s that differs from the ledger"
                             .formatted(organization, view.path("card").asText()));
         }
         card.stream()
@@ -111,13 +116,19 @@ final class PrivacyInvariants {
         Change change = since.get(0);
         boolean erased = since.stream().anyMatch(later -> later.erases(change));
         if (shown && since.stream().noneMatch(later -> later.isFor(organization))) {
-            addViolation("I12", "%s shows %s, which no consent has opened to it".formatted(organization, change.id()));
+            addViolation(
+                    "I12",
+                    "%s shows the content of change %s, although it is neither a party nor a reader by consent"
+                            .formatted(organization, change.id()));
         }
         if (shown && erased) {
-            addViolation("I13", "%s shows %s, which is erased".formatted(organization, change.id()));
+            addViolation(
+                    "I13",
+                    "%s still shows the content of change %s, which was erased".formatted(organization, change.id()));
         }
         if (!shown && !erased && change.header().path("author").asText().equals(organization)) {
-            addViolation("I4", "%s does not show its own %s".formatted(organization, change.id()));
+            addViolation(
+                    "I4", "%s does not show the content of its own change %s".formatted(organization, change.id()));
         }
     }
 
@@ -129,7 +140,9 @@ final class PrivacyInvariants {
                 .flatMap(report -> report.at("/erasure/receipts").valueStream())
                 .forEach(receipt -> missing.remove(receipt.path("organization").asText()));
         if (!missing.isEmpty()) {
-            addViolation("I14", "%s has no receipt of %s for %s".formatted(organization, missing, erasure.id()));
+            addViolation(
+                    "I14",
+                    "%s is missing receipts from %s for erasure %s".formatted(organization, missing, erasure.id()));
         }
     }
 }

@@ -66,7 +66,8 @@ public final class SignatureInvariants {
                 .filter(line -> line.startsWith(" "))
                 .forEach(line -> violations.add(new Violation("I1", line.strip())));
         if (violations.isEmpty()) {
-            violations.add(new Violation("I1", "no verdict, exit %d: %s".formatted(exit, lines)));
+            violations.add(new Violation(
+                    "I1", "the verifier failed without listing a violation (exit code %d): %s".formatted(exit, lines)));
         }
         return violations;
     }
@@ -104,7 +105,7 @@ public final class SignatureInvariants {
         Path verifier = directory.resolve("Verify.java");
         Files.write(verifier, IOUtils.resourceToByteArray("/Verify.java"));
         if (ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", verifier.toString()) != 0) {
-            throw new IllegalStateException(verifier + " does not compile");
+            throw new IllegalStateException("failed to compile " + verifier);
         }
         return directory;
     }

@@ -112,7 +112,7 @@ public final class AmendmentWorkload implements AutoCloseable {
 
     private void changeNothing() throws IOException {
         epoch = Epoch.first(system.folder().consortium());
-        for (Amendment earlier : client.until("the amendments so far", this::amendmentsInForce)) {
+        for (Amendment earlier : client.until("the list of amendments in force", this::amendmentsInForce)) {
             epoch = epoch.next(earlier);
         }
         amend("changes nothing", members(), epoch.document().sections());
@@ -122,7 +122,10 @@ public final class AmendmentWorkload implements AutoCloseable {
         Map<OrganizationId, Organization> members = members();
         Organization.Keys keys = new KeyDirectory(files.keys(author), ED25519).rotate(offline(author));
         members.compute(author, (id, before) -> new Organization(id, before.name(), before.roles(), keys));
-        amend("gives %s new keys".formatted(author), members, epoch.document().sections());
+        amend(
+                "rotates the keys of %s".formatted(author),
+                members,
+                epoch.document().sections());
     }
 
     private void join() throws IOException {
@@ -137,7 +140,7 @@ public final class AmendmentWorkload implements AutoCloseable {
                         terms.readers(),
                         PolicyParser.parse(
                                 POLICIES.get(1 - POLICIES.indexOf(terms.policy().text())))));
-        amend("lets %s join, and changes a policy".formatted(laboratory), members, sections);
+        amend("admits %s and changes a policy".formatted(laboratory), members, sections);
     }
 
     /**
@@ -161,7 +164,7 @@ public final class AmendmentWorkload implements AutoCloseable {
         List<String> ends = changes.stream()
                 .map(change -> client.awaitOutcome(change).getString("state"))
                 .toList();
-        progress.accept("cards are handed to %s: %s".formatted(laboratory, ends));
+        progress.accept("outcomes of the card handovers to %s: %s".formatted(laboratory, ends));
     }
 
     /**
@@ -169,7 +172,8 @@ public final class AmendmentWorkload implements AutoCloseable {
      * {@link PrivacyWorkload} depends on them.
      */
     private boolean hasAllFounders(Object card) {
-        JsonObject json = client.until("a card", () -> client.get("/v1/cards/%s/proposals".formatted(card)));
+        JsonObject json =
+                client.until("the parties of a card", () -> client.get("/v1/cards/%s/proposals".formatted(card)));
         return json.getJsonArray("parties").size() >= replicas.organizations().size();
     }
 
@@ -206,13 +210,13 @@ public final class AmendmentWorkload implements AutoCloseable {
                 sign(new Amendment(next, epoch.chain(), ProtocolFeature.supportedNames(), List.of(), List.of()));
         Buffer body = Buffer.buffer(CanonicalJson.bytes(amendment.tree()));
         client.until(
-                "version " + amendment.version(),
+                "consortium version " + amendment.version() + " to take effect",
                 () -> amendmentsInForce()
                         .filter(all -> all.size() >= epoch.version())
                         .or(() -> client.trySend(api -> api.post("/v1/consortium/amendments", body, Optional.empty()))
                                 .flatMap(posted -> Optional.empty())));
         epoch = epoch.next(amendment);
-        progress.accept("version %d %s".formatted(epoch.version(), description));
+        progress.accept("applied consortium version %d, which %s".formatted(epoch.version(), description));
     }
 
     /** Signs the amendment for all members of the new version, with both their old and their new keys. */

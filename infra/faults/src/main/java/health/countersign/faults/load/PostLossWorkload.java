@@ -55,7 +55,9 @@ public final class PostLossWorkload implements Traffic {
     /** An entry that was sent and whose outcome has not been checked yet. */
     private record Addition(Card card, String finding, SentChange submission) {
         String change() {
-            return submission.change().orElseThrow(() -> new IllegalStateException("refused: " + submission));
+            return submission
+                    .change()
+                    .orElseThrow(() -> new IllegalStateException("the change was not accepted: " + submission));
         }
     }
 
@@ -73,14 +75,14 @@ public final class PostLossWorkload implements Traffic {
 
     private static Card card(String id, Response reply) {
         if (!reply.isSuccess()) {
-            throw new IllegalStateException("card %s cannot be read: %s".formatted(id, reply.problem()));
+            throw new IllegalStateException("cannot read card %s: %s".formatted(id, reply.problem()));
         }
         JsonObject sections = reply.json().getJsonObject("sections");
         String patient = entries(sections, "identity")
                 .filter(entry -> entry.getString("type").equals("Patient"))
                 .findFirst()
                 .map(entry -> entry.getString("id"))
-                .orElseThrow(() -> new IllegalStateException("card %s has no patient".formatted(id)));
+                .orElseThrow(() -> new IllegalStateException("card %s has no Patient entry".formatted(id)));
         Deque<Finding> findings = new ArrayDeque<>();
         entries(sections, "medical")
                 .forEach(entry -> findings.add(new Finding(entry.getString("id"), entry.getString("version"))));

@@ -67,7 +67,8 @@ public final class PrivacyWorkload implements AutoCloseable {
                 card.patient(), card.patient(), reader.organization().value(), "inactive");
         write(card, Change.of("ended").entry(ended), "\"inactive\"");
         addNote(card);
-        progress.accept("a consent for %s has ended, and its card has gone on".formatted(reader.organization()));
+        progress.accept(
+                "revoked the consent for %s, then added another entry to the card".formatted(reader.organization()));
     }
 
     private void eraseEntries() {
@@ -79,7 +80,7 @@ public final class PrivacyWorkload implements AutoCloseable {
             return Optional.of(change).filter(this::approveErasure);
         });
         erasures.add(erasure);
-        progress.accept("a section is erased by " + erasure);
+        progress.accept("erased a section with change " + erasure);
     }
 
     /**
@@ -89,7 +90,7 @@ public final class PrivacyWorkload implements AutoCloseable {
     private boolean approveErasure(String erasure) {
         Buffer approval = JsonObject.of("approve", true).toBuffer();
         String path = "/v1/erasures/%s/answer".formatted(erasure);
-        return isCommitted(author.until("the end of the erasure " + erasure, () -> {
+        return isCommitted(author.until("the outcome of erasure " + erasure, () -> {
             Optional<JsonObject> report = author.get("/v1/proposals/" + erasure);
             JsonArray awaited = report.map(now -> now.getJsonArray("awaiting")).orElse(JsonArray.of());
             Stream.of(reader, party)
@@ -111,7 +112,7 @@ public final class PrivacyWorkload implements AutoCloseable {
         Buffer bundle = JsonObject.of("resourceType", "Bundle", "type", "transaction", "entry", entries)
                 .toBuffer();
         JsonArray responses = party.until(
-                "a transaction to be committed",
+                "a FHIR transaction to be committed",
                 () -> party.trySend(api -> api.post("/fhir", bundle, Optional.empty()))
                         .map(reply -> reply.json().getJsonArray("entry")));
         for (int n = 0; n < texts.size(); n++) {
@@ -120,7 +121,7 @@ public final class PrivacyWorkload implements AutoCloseable {
             JsonObject report = party.awaitOutcome(location.substring(location.lastIndexOf('/') + 1));
             markers.add(new CommittedMarker(report.getString("card"), report.getString("change"), texts.get(n)));
         }
-        progress.accept("a transaction over two sections is committed");
+        progress.accept("committed a FHIR transaction that spans two sections");
     }
 
     private static JsonObject entry(String url, JsonObject resource) {
@@ -130,7 +131,7 @@ public final class PrivacyWorkload implements AutoCloseable {
     }
 
     private Card open() {
-        return author.until("a card of two parties", () -> {
+        return author.until("a card with two parties to be opened", () -> {
             String patient = UUID.randomUUID().toString();
             Change opening = Change.of("opening")
                     .entry(FhirSamples.patient(patient))
@@ -158,12 +159,12 @@ public final class PrivacyWorkload implements AutoCloseable {
                 card.patient(), card.patient(), reader.organization().value(), "active");
         write(card, Change.of("given").entry(consent), "\"permit\"");
         String later = addNote(card);
-        reader.until("an entry that it reads by consent", () -> version(reader, card, later));
+        reader.until("an entry shared by consent to become readable", () -> version(reader, card, later));
     }
 
     private void awaitFirstAmendment() {
         author.until(
-                "the first amendment",
+                "the first amendment to take effect",
                 () -> author.get("/v1/consortium/status")
                         .filter(status ->
                                 objects(status.getJsonArray("lanes")).allMatch(lane -> lane.getLong("version") > 1)));
@@ -183,7 +184,7 @@ public final class PrivacyWorkload implements AutoCloseable {
      */
     private String write(Card card, Change change, String text) {
         return author.until(
-                "the entry with " + text,
+                "the entry containing " + text,
                 () -> version(author, card, text).or(() -> {
                     Optional<String> key = Optional.of(UUID.randomUUID().toString());
                     return author.trySend(api -> api.post(card.path() + "/changes", change.json(), key))

@@ -43,22 +43,23 @@ record RetryingClient(Vertx vertx, Replicas replicas, OrganizationId organizatio
     /** Posts the body until it is accepted, always with the same idempotency key. */
     JsonObject post(String path, Buffer body) {
         Optional<String> key = Optional.of(UUID.randomUUID().toString());
-        return until("a service to take " + path, () -> trySend(api -> api.post(path, body, key)))
+        return until("a replica to accept POST " + path, () -> trySend(api -> api.post(path, body, key)))
                 .json();
     }
 
     /** Waits for the final report of a change, or of the change that replaced it. */
     JsonObject awaitOutcome(String change) {
         JsonObject report = until(
-                "the end of " + change, () -> get("/v1/proposals/" + change).filter(now -> now.getBoolean("final")));
+                "the outcome of change " + change,
+                () -> get("/v1/proposals/" + change).filter(now -> now.getBoolean("final")));
         return report.containsKey("replacedBy") ? awaitOutcome(report.getString("replacedBy")) : report;
     }
 
     /** Repeats the attempt until it has a result, and throws on timeout. */
     <T> T until(String description, Supplier<Optional<T>> attempt) {
         return within(TIMEOUT, attempt)
-                .orElseThrow(() ->
-                        new IllegalStateException("waited in vain for %s at %s".formatted(description, organization)));
+                .orElseThrow(() -> new IllegalStateException(
+                        "timed out waiting for %s (organization %s)".formatted(description, organization)));
     }
 
     /** Repeats the attempt until it has a result, and returns empty on timeout. */

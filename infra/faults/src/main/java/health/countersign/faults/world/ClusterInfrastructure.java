@@ -47,7 +47,7 @@ final class ClusterInfrastructure {
                     ports);
         } catch (IOException | TimeoutException | RuntimeException e) {
             cluster.down();
-            throw new IOException("the cluster was not made ready", e);
+            throw new IOException("failed to prepare the cluster", e);
         }
     }
 

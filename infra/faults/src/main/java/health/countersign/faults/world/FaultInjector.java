@@ -71,7 +71,7 @@ public final class FaultInjector implements AutoCloseable {
         Promise<Void> started = Promise.promise();
         thread.execute(() -> {
             started.complete();
-            progress.accept("%s for %d ms".formatted(fault.kind(), fault.millis()));
+            progress.accept("injecting %s for %d ms".formatted(fault.kind(), fault.millis()));
             attempt(() -> run(fault));
         });
         return started.future();
@@ -182,7 +182,7 @@ public final class FaultInjector implements AutoCloseable {
                 .formatted(
                         point,
                         halted.isEmpty()
-                                ? "nobody passed it"
+                                ? "no program halted at this kill point"
                                 : "halted "
                                         + halted.stream()
                                                 .map(ProgramProcess::name)
@@ -223,7 +223,7 @@ public final class FaultInjector implements AutoCloseable {
     /** Fills the small disks for the duration of the fault. A program is allowed to exit when it cannot write. */
     private void fillDisk(PlannedFault fault) {
         if (!system.disks().stream().allMatch(SmallDisk::isMounted)) {
-            progress.accept("nobody lets us mount a small disk: left out");
+            progress.accept("skipping the disk-full fault: cannot mount a small tmpfs, which requires privileges");
             return;
         }
         system.disks().forEach(SmallDisk::fill);
@@ -286,13 +286,13 @@ public final class FaultInjector implements AutoCloseable {
         try {
             if (!thread.awaitTermination(CLOSE_TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
                 throw new IllegalStateException(
-                        "the faults took more than %d minutes".formatted(CLOSE_TIMEOUT_MINUTES));
+                        "the injected faults did not finish within %d minutes".formatted(CLOSE_TIMEOUT_MINUTES));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         if (!failures.isEmpty()) {
-            throw new IllegalStateException("a fault could not be brought about", failures.get(0));
+            throw new IllegalStateException("failed to inject or repair a fault", failures.get(0));
         }
     }
 }

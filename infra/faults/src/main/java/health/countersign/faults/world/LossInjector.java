@@ -110,7 +110,7 @@ public record LossInjector(SystemUnderTest system, Traffic traffic, Consumer<Str
                 .distinct()
                 .toList();
         OrganizationId organization = organizations.get(target % organizations.size());
-        progress.accept("the read model of " + organization);
+        progress.accept("deleting the read model of " + organization);
         List<ProgramProcess> replicas = system.programs().of(ProgramKind.SERVICE).stream()
                 .filter(each -> each.organization().equals(organization))
                 .map(RunningProcess::process)
@@ -146,7 +146,7 @@ public record LossInjector(SystemUnderTest system, Traffic traffic, Consumer<Str
                 .map(folder::resolve)
                 .filter(Files::isDirectory)
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("no state of a validator in " + folder));
+                .orElseThrow(() -> new IllegalStateException("no validator state directory found in " + folder));
     }
 
     /** Deletes a read model file. The access audit log is preserved, because a service cannot rebuild it. */

@@ -50,11 +50,12 @@ public final class ProgramClasses {
                     .getLocation()
                     .toURI());
             if (!Files.isRegularFile(jar)) {
-                throw new IllegalStateException("package infra/faults first: programs run from its JAR, not " + jar);
+                throw new IllegalStateException(
+                        "package infra/faults first: the programs must run from its JAR, not from " + jar);
             }
             return jar;
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("our JAR has no place", e);
+            throw new IllegalStateException("cannot determine the location of the infra/faults JAR", e);
         }
     }
 
@@ -124,7 +125,8 @@ public final class ProgramClasses {
                 List.of("-Xshare:dump", "-XX:SharedClassListFile=" + classes, "-XX:SharedArchiveFile=" + draft),
                 List.of());
         if (Files.notExists(draft)) {
-            throw new IllegalStateException("the JVM made no archive of classes; what it said is in " + work);
+            throw new IllegalStateException(
+                    "the JVM did not create the class data sharing archive; see its output in " + work);
         }
         Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
     }

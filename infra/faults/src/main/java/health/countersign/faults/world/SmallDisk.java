@@ -42,7 +42,7 @@ final class SmallDisk {
                 out.write(block);
             }
         } catch (IOException full) {
-            LOG.debug("as it should be", full);
+            LOG.debug("the disk is now full, as intended", full);
         }
     }
 

@@ -39,7 +39,7 @@ final class Supervisor {
             if (!process.isAlive()) {
                 restart(program);
                 if (becameReady.contains(process)) {
-                    throw new IllegalStateException(program.name() + " served, and ended by itself");
+                    throw new IllegalStateException(program.name() + " exited unexpectedly after it had become ready");
                 }
             } else if (!becameReady.contains(process) && program.isReady()) {
                 becameReady.add(process);
@@ -53,7 +53,7 @@ final class Supervisor {
     }
 
     private void restart(ProgramProcess program) {
-        progress.accept("%s had ended".formatted(program.name()));
+        progress.accept("%s has exited; restarting it".formatted(program.name()));
         program.restart();
     }
 
@@ -62,7 +62,7 @@ final class Supervisor {
         long startNanos = System.nanoTime();
         while (!programs.stream().allMatch(ProgramProcess::isReady)) {
             if (System.nanoTime() - startNanos > TIMEOUT_NANOS) {
-                throw new IllegalStateException("not ready in time: "
+                throw new IllegalStateException("timed out waiting for these programs to become ready: "
                         + programs.stream()
                                 .filter(program -> !program.isReady())
                                 .map(ProgramProcess::name)

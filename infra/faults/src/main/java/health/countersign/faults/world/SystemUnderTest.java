@@ -116,7 +116,7 @@ public final class SystemUnderTest implements AutoCloseable {
                         programPorts,
                         progress);
         };
-        progress.accept("broker and ledger run");
+        progress.accept("the broker and the ledger are running");
         Path small = files.organization(ON_SMALL_DISKS);
         disks.add(new SmallDisk(small.resolve("view")));
         disks.add(new SmallDisk(small.resolve("validator")));
@@ -161,7 +161,7 @@ public final class SystemUnderTest implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException shuttingDown) {
-            LOG.debug("ended while the program ends", shuttingDown);
+            LOG.debug("cannot remove the shutdown hook because the JVM is already shutting down", shuttingDown);
         }
     }
 

@@ -9,8 +9,9 @@ final class ApprovalAsSeal extends Attack {
     ApprovalAsSeal() {
         super(
                 "an approval used as a batch signature",
-                "a batch is sent to the ledger with approvals, then with its message signed by approval keys",
-                "the ledger refuses both");
+                "a batch is sent to the ledger twice: first with approvals as its signatures, then"
+                        + " signed with approval keys",
+                "the ledger rejects both transactions");
     }
 
     @Override
@@ -22,7 +23,7 @@ final class ApprovalAsSeal extends Attack {
         Optional<String> second = context.tryPost(
                 draft, member -> context.forger().approvalKey(member).sign(draft.message()));
         return first.isEmpty() || second.isEmpty()
-                ? Result.succeeded("the ledger took it")
-                : Result.blocked("the ledger refused both: %s, %s".formatted(first.get(), second.get()));
+                ? Result.succeeded("the ledger accepted the batch")
+                : Result.blocked("the ledger rejected both transactions: %s, %s".formatted(first.get(), second.get()));
     }
 }

@@ -57,9 +57,9 @@ public final class Attacks {
         try {
             return attack.run(context);
         } catch (TimeoutException timeout) {
-            return Attack.Result.succeeded("no effect was seen in time");
+            return Attack.Result.succeeded("timed out waiting for the result of the attack");
         } catch (Exception failure) { // an attack can fail in many ways, and a failed attack proves nothing
-            return Attack.Result.succeeded("it could not be carried out: " + failure);
+            return Attack.Result.succeeded("the attack could not be carried out: " + failure);
         }
     }
 }

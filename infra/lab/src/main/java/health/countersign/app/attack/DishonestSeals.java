@@ -23,8 +23,8 @@ final class DishonestSeals extends Attack {
     DishonestSeals() {
         super(
                 "a batch signed by dishonest members",
-                "three members sign a batch with a change that nobody approved; the ledger cannot but take it",
-                "everybody sees that the change lacks its quorum, nobody applies it, and the lane goes on after it");
+                "three members sign a batch that contains an unapproved change; the ledger has to accept it",
+                "all members detect that the change has no quorum, none applies it, and the lane continues");
     }
 
     /**
@@ -47,7 +47,7 @@ final class DishonestSeals extends Attack {
                         BatchCommitted.class,
                         event -> event.position().transaction().equals(tx.id())));
         if (committed.changes().contains(proposal.id())) {
-            return Result.succeeded("the change counts as committed");
+            return Result.succeeded("the unapproved change was reported as committed");
         }
         return evaluate(context, proposal);
     }
@@ -67,15 +67,15 @@ final class DishonestSeals extends Attack {
 
     private static Result evaluate(AttackContext context, Proposal proposal) throws TimeoutException {
         if (!context.validChangeCommits()) {
-            return Result.succeeded("nothing commits after it");
+            return Result.succeeded("a valid change submitted after the attack was not committed");
         }
         return context.await(context.clients().audit()).flaws().stream()
                 .filter(violation ->
                         violation.change().equals(Optional.of(proposal.id().hex())))
                 .filter(violation -> violation.code().equals(BatchCondition.QUORUM.wire()))
                 .map(Violation::line)
-                .map(line -> Result.blocked("flagged, not applied, and the lane goes on: " + line))
+                .map(line -> Result.blocked("the change was flagged and not applied, and the lane continues: " + line))
                 .findFirst()
-                .orElseGet(() -> Result.succeeded("nobody sees that the change lacks its quorum"));
+                .orElseGet(() -> Result.succeeded("ledger verification did not flag the change's missing quorum"));
     }
 }

@@ -11,9 +11,9 @@ import java.util.Optional;
 final class DoublePayment extends Attack {
     DoublePayment() {
         super(
-                "the same payment twice at the same time",
-                "two notices of one payment of a claim are sent at once, under different ids",
-                "one is committed, the other refused");
+                "the same payment submitted twice concurrently",
+                "two notices for the same claim payment are submitted concurrently under different ids",
+                "one payment is committed and the other is refused");
     }
 
     @Override
@@ -27,8 +27,9 @@ final class DoublePayment extends Attack {
                     .ifPresent(refused::add);
         }
         return refused.size() == 1
-                ? Result.blocked("one was committed, the other not: " + refused.get(0))
-                : Result.succeeded("of two payments %d were refused: %s".formatted(refused.size(), refused));
+                ? Result.blocked("one payment was committed and the other was refused: " + refused.get(0))
+                : Result.succeeded("expected one of the two payments to be refused, but %d were refused: %s"
+                        .formatted(refused.size(), refused));
     }
 
     private static Future<Response> pay(AttackContext context) {

@@ -16,8 +16,8 @@ final class ForgedApproval extends Attack {
     ForgedApproval() {
         super(
                 "a forged approval",
-                "the author of an unreadable change approves it in the names of other members, with its own key",
-                "the forged approvals do not count, the refusals of those who read it do: rejected");
+                "the author of an unreadable change forges other members' approvals, signing them with its own key",
+                "the forged approvals are ignored, and the change is rejected because its readers refuse it");
     }
 
     @Override

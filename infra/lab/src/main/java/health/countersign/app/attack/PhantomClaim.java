@@ -12,8 +12,8 @@ final class PhantomClaim extends Attack {
     PhantomClaim() {
         super(
                 "a claim for care that never happened",
-                "a claim bills an invented visit and cites it with the proof of a true one, altered",
-                "the claim is refused because what it cites is not committed");
+                "a claim bills a fictitious visit and cites it with an altered proof from a real visit",
+                "the claim is refused because the cited visit is not committed");
     }
 
     @Override

@@ -12,8 +12,10 @@ final class ReplayedProposal extends Attack {
     ReplayedProposal() {
         super(
                 "a replayed proposal",
-                "a committed change is appended to the log again, and offered in another draft with its old answers",
-                "every member objects to the draft, later changes commit, and it stays committed once");
+                "a committed change is appended to the event log again and put in a new draft batch with"
+                        + " its old approvals",
+                "every member objects to the draft batch, later changes commit, and the change is"
+                        + " committed only once");
     }
 
     @Override
@@ -28,10 +30,10 @@ final class ReplayedProposal extends Attack {
 
         Result objected = context.offerDraft(lane, context.observationChange(), BatchCondition.REPEATED);
         if (!context.validChangeCommits()) {
-            return Result.succeeded("nothing commits after the replay");
+            return Result.succeeded("a valid change was not committed after the replay");
         }
         long times = context.observer()
                 .count(ChangeCommitted.class, event -> event.subject().change().equals(victim.observation()));
-        return times == 1 ? objected : Result.succeeded("it was committed %d times".formatted(times));
+        return times == 1 ? objected : Result.succeeded("the replayed change was committed %d times".formatted(times));
     }
 }

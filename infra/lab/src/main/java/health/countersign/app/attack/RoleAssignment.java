@@ -43,7 +43,7 @@ public record RoleAssignment(ConsortiumDocument document) {
                 .map(Organization::id)
                 .toList();
         if (found.isEmpty()) {
-            throw CommandFailure.usage("no organization of this consortium has the role '%s'".formatted(role));
+            throw CommandFailure.usage("no organization in this consortium has the role '%s'".formatted(role));
         }
         return found;
     }

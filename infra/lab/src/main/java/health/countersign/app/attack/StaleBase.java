@@ -10,16 +10,16 @@ import io.vertx.core.json.JsonObject;
 final class StaleBase extends Attack {
     StaleBase() {
         super(
-                "a stale base",
-                "a finding is corrected twice, both times naming its first version as the one that was seen",
-                "the first correction is committed, the second refused as stale");
+                "a change based on a stale version",
+                "an Observation is corrected twice, and both corrections are based on its first version",
+                "the first correction is committed, and the second is refused as stale");
     }
 
     @Override
     Result run(AttackContext context) throws Exception {
         Outcome first = context.outcome(correct(context, 61));
         if (!first.isCommitted()) {
-            return Result.succeeded("the honest correction was not committed: " + first.code());
+            return Result.succeeded("the first, valid correction was not committed: " + first.code());
         }
         return context.expectFailure(correct(context, 62));
     }

@@ -21,9 +21,11 @@ import java.util.Optional;
 final class StraightToLedger extends Attack {
     StraightToLedger() {
         super(
-                "an unapproved transaction written straight to the ledger",
-                "one member sends a batch that only it has signed, and founds a lane of its own beside the agreed ones",
-                "the ledger refuses the batch; the lane is there, but it is nobody's, and is named as such");
+                "an unapproved transaction written directly to the ledger",
+                "one member sends a batch with only its own signature, then creates a rogue lane next to"
+                        + " the agreed lanes",
+                "the ledger rejects the batch; it stores the rogue lane, but verification reports that"
+                        + " lane as foreign");
     }
 
     @Override
@@ -33,17 +35,17 @@ final class StraightToLedger extends Attack {
         SigningKey memberKey = context.forger().sealKey(context.roles().author());
         Optional<String> error = context.tryPost(draft, member -> memberKey.sign(draft.message()));
         if (error.isEmpty()) {
-            return Result.succeeded("the ledger took a batch with one signature");
+            return Result.succeeded("the ledger accepted a batch with only one signature");
         }
         Transaction lane = rogueGenesis(context, memberKey);
         context.await(postIfAbsent(context, lane));
         if (!context.validChangeCommits()) {
-            return Result.succeeded("nothing commits after it");
+            return Result.succeeded("a valid change was not committed after the attack");
         }
         return context.await(context.clients().audit()).foreign().contains(lane.id())
-                ? Result.blocked("the ledger refused the batch: %s; the lane of its own is foreign to all"
+                ? Result.blocked("the ledger rejected the batch: %s; verification reports the rogue lane as foreign"
                         .formatted(error.get()))
-                : Result.succeeded("the lane of one member was counted");
+                : Result.succeeded("verification did not report the rogue lane as foreign");
     }
 
     /** Returns a transaction that poses as the genesis of a lane and is signed by only one member. */

@@ -102,7 +102,7 @@ public record TargetCard(
                     .of(change.change())
                     .compose(outcome -> outcome.isCommitted()
                             ? Future.succeededFuture(outcome)
-                            : Future.failedFuture("a good change was not committed: " + outcome.code() + " "
+                            : Future.failedFuture("a valid change was not committed: " + outcome.code() + " "
                                     + clients.outcomes().refusals(change.change())));
         }
     }

@@ -9,9 +9,10 @@ final class TooFewSigners extends Attack {
 
     TooFewSigners() {
         super(
-                "a change signed by too few",
-                "a draft in the log holds a medical change that billing office and insurer approved, and no clinician",
-                "every member objects, nobody signs");
+                "a change with too few approvals",
+                "a draft batch contains a medical change approved by the billing office and the insurer,"
+                        + " but by no clinician",
+                "every member objects to the batch, and none signs it");
     }
 
     @Override

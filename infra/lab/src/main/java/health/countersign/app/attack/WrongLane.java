@@ -9,9 +9,9 @@ final class WrongLane extends Attack {
 
     WrongLane() {
         super(
-                "a card on a wrong lane",
-                "a draft for another lane holds a change of a card that does not belong there, with a full quorum",
-                "every member objects, nobody signs");
+                "a change on the wrong lane",
+                "a draft batch contains a fully approved change to a card that belongs to a different lane",
+                "every member objects to the batch, and none signs it");
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class MemberClients implements AutoCloseable {
     public RestClient of(OrganizationId organization, OrganizationId caller) {
         URI service = services.get(organization);
         if (service == null) {
-            throw new IllegalArgumentException("no service of " + organization + " is known");
+            throw new IllegalArgumentException("no service address is known for organization " + organization);
         }
         return connections.computeIfAbsent(
                 new Connection(organization, caller),

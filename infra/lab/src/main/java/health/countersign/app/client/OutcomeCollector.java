@@ -49,7 +49,7 @@ public final class OutcomeCollector implements EventStream.Listener {
 
     @Override
     public synchronized void gap(JsonObject missing) {
-        streamErrors.add("the stream has a gap: " + missing.encode());
+        streamErrors.add("the event stream has a gap: " + missing.encode());
     }
 
     @Override
@@ -59,7 +59,7 @@ public final class OutcomeCollector implements EventStream.Listener {
 
     @Override
     public synchronized void interrupted(Throwable cause) {
-        streamErrors.add("the stream broke: " + cause.getMessage());
+        streamErrors.add("the event stream was interrupted: " + cause.getMessage());
     }
 
     /** Returns the gaps and interruptions of the stream so far. */

@@ -80,7 +80,7 @@ public final class ClusterConsortium {
         folder.write(consortium.endpoints(), ports);
         progress.accept("databases");
         Blocking.run(consortium::createTopicsAndAcls);
-        progress.accept("topics and rights");
+        progress.accept("topics and ACLs");
         GenesisWriter.open(consortium.endpoints().ledger(), ConsortiumFounding.readGenesis(files.genesis()), TIMEOUT);
         progress.accept("lanes");
         return consortium;

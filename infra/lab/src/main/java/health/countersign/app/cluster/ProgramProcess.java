@@ -107,7 +107,7 @@ public final class ProgramProcess {
      */
     public synchronized void restart() {
         if (stopped) {
-            throw new IllegalStateException(name() + " was stopped for good");
+            throw new IllegalStateException("cannot restart " + name() + ": it was stopped permanently");
         }
         process = ManagedProcess.start(spec);
     }

@@ -13,7 +13,7 @@ public record ReplicaCounts(int services, int validators, int notifications) {
 
     public ReplicaCounts {
         if (services < 1 || validators < 1 || notifications < 1) {
-            throw new IllegalArgumentException("each program must run at least once");
+            throw new IllegalArgumentException("each program must have at least one replica");
         }
     }
 }

@@ -27,13 +27,13 @@ final class DemoBundles {
             }
             return records;
         } catch (IOException unreadable) {
-            throw CommandFailure.usage("the bundles cannot be read: " + unreadable.getMessage(), unreadable);
+            throw CommandFailure.usage("cannot read the FHIR bundles: " + unreadable.getMessage(), unreadable);
         }
     }
 
     private static String noBundlesMessage(Optional<Path> input, FhirRecords records) {
-        String source = input.map(Path::toString).orElse("the program");
-        return "%s holds no FHIR bundles (%s)%s"
+        String source = input.map(Path::toString).orElse("the built-in sample data");
+        return "no FHIR bundles found in %s (expected %s)%s"
                 .formatted(
                         source,
                         FhirFileReader.EXTENSIONS,

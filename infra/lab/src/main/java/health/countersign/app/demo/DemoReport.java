@@ -76,17 +76,18 @@ record DemoReport(
             problems.add("%,d entries are not accounted for".formatted(tally.unaccounted()));
         }
         if (attacks.blockedCount() < attacks.results().size()) {
-            problems.add("%d attacks had their way".formatted(attacks.results().size() - attacks.blockedCount()));
+            problems.add(
+                    "%d attacks were not blocked".formatted(attacks.results().size() - attacks.blockedCount()));
         }
         List<LaneReport.Violation> found = new ArrayList<>(ledger.flaws());
         found.removeAll(before.flaws());
         found.stream()
                 .filter(violation ->
                         violation.change().isEmpty() || !violation.change().equals(flawedChange))
-                .forEach(violation -> problems.add("on the ledger: " + violation.line()));
+                .forEach(violation -> problems.add("violation on the ledger: " + violation.line()));
         if (flawedChange.isPresent()
                 && found.stream().noneMatch(violation -> violation.change().equals(flawedChange))) {
-            problems.add("verifying did not find the change that lacks its quorum");
+            problems.add("verification did not detect the change that was committed without a quorum");
         }
         return problems;
     }
@@ -123,7 +124,7 @@ record DemoReport(
                 "%d of %d refused or flagged"
                         .formatted(attacks.blockedCount(), attacks.results().size())));
         ledger.lanes().forEach(lane -> {
-            String verdict = lane.isValid() ? "valid" : "valid except for what an attack left there";
+            String verdict = lane.isValid() ? "valid" : "valid except for violations caused by an attack";
             lines.add(row(
                     "lane " + lane.lane(),
                     "%,d transactions, %,d changes, %s".formatted(lane.transactions(), lane.changes(), verdict)));
@@ -133,7 +134,7 @@ record DemoReport(
             losses().forEach(loss -> lines.add(row("allowed", loss)));
         }
         problems().forEach(problem -> lines.add(row("PROBLEM", problem)));
-        lines.add(row("verdict", isSuccessful() ? "everything is as it must be" : "NOT as it must be"));
+        lines.add(row("verdict", isSuccessful() ? "all checks passed" : "some checks FAILED"));
         return lines;
     }
 

@@ -39,8 +39,8 @@ public final class DemoRun {
         this.console = console;
         this.settings = settings;
         this.records = DemoBundles.read(settings.input());
-        records.failures().forEach(failure -> console.note("not read: " + failure.text()));
-        records.ignored().forEach(file -> console.note("not read: " + file));
+        records.failures().forEach(failure -> console.note("cannot read input: " + failure.text()));
+        records.ignored().forEach(file -> console.note("skipped input file: " + file));
     }
 
     /**
@@ -53,7 +53,7 @@ public final class DemoRun {
     public boolean run(RunningConsortium consortium, Runnable atMidpoint) throws Exception {
         List<SourceEntry> entries = records.entries();
         RoleAssignment roles = new RoleAssignment(consortium.consortium().document());
-        console.line("%,d entries of %,d patients"
+        console.line("%,d entries for %,d patients"
                 .formatted(
                         entries.size(),
                         entries.stream().filter(SourceEntry::isPatient).count()));
@@ -70,8 +70,8 @@ public final class DemoRun {
             log.close().await();
             List<Integer> dead =
                     new LaneLivenessCheck(clients, roles).findDeadLanes().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            dead.forEach(lane -> faults.add("lane %d commits nothing after the attacks".formatted(lane)));
-            console.line("verifying every lane in a fresh process, from the ledger and the consortium file alone");
+            dead.forEach(lane -> faults.add("lane %d did not commit any change after the attacks".formatted(lane)));
+            console.line("verifying every lane in a new process, using only the ledger and the consortium file");
             LedgerReport verified = VerifyProcess.run(consortium.files(), consortium.addresses());
             DemoReport report = new DemoReport(
                     ImportTally.of(entries.size(), submitted),
@@ -95,7 +95,7 @@ public final class DemoRun {
         List<String> faults = new ArrayList<>(new OutcomeCrossCheck(clients, organizations)
                 .differences(submitted.results())
                 .await());
-        records.failures().forEach(failure -> faults.add("not read: " + failure.text()));
+        records.failures().forEach(failure -> faults.add("cannot read input: " + failure.text()));
         return faults;
     }
 
@@ -124,7 +124,7 @@ public final class DemoRun {
 
     private Attacks.Report runAttacks(ConsortiumClients clients, RoleAssignment roles, EventLog log, Attacks attacks)
             throws Exception {
-        console.line("attacks, through HTTP, topics and the ledger's API:");
+        console.line("running attacks through HTTP, Kafka topics and the ledger API:");
         TopicObserver observer = TopicObserver.watch(
                         log, clients.consortium().document().lanes())
                 .await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -133,7 +133,7 @@ public final class DemoRun {
             AttackContext context = new AttackContext(
                     clients, roles, log, new MessageForger(clients, WallClock.system()), observer, victim);
             return attacks.run(context, (attack, result) -> {
-                console.line("  %-11s %s".formatted(result.blocked() ? "held off" : "HAD ITS WAY", attack.name()));
+                console.line("  %-11s %s".formatted(result.blocked() ? "blocked" : "NOT BLOCKED", attack.name()));
                 console.line("              tried: " + attack.description());
                 if (!result.blocked()) {
                     console.line("              must:  " + attack.expectation());

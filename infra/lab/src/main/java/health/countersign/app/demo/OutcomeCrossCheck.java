@@ -48,7 +48,8 @@ final class OutcomeCrossCheck {
                             ? reply.json().getString("state", "?")
                             : reply.problem().toString();
                     if (result.isOnCard() != state.equals("committed")) {
-                        differences.add("%s says of change %s: %s".formatted(organization, result.change(), state));
+                        differences.add("%s disagrees with the import result for change %s; it reports: %s"
+                                .formatted(organization, result.change(), state));
                     }
                     return checkNext(waiting, organization, differences);
                 });

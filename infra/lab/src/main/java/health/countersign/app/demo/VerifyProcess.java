@@ -38,7 +38,7 @@ final class VerifyProcess {
         byte[] verdict = child.getInputStream().readAllBytes();
         int exit = child.waitFor();
         if (exit != ExitCode.OK && exit != ExitCode.NO) {
-            throw new CommandFailure(ExitCode.INTERNAL_ERROR, "the verifying process ended with exit code " + exit);
+            throw new CommandFailure(ExitCode.INTERNAL_ERROR, "the verification process exited with code " + exit);
         }
         JsonObject json = new JsonObject(Buffer.buffer(verdict));
         List<String> foreign =
@@ -47,7 +47,7 @@ final class VerifyProcess {
                 new LedgerReport(objects(json, "lanes").map(VerifyProcess::lane).toList(), foreign, List.of());
         if (report.isValid() != (exit == ExitCode.OK)) {
             throw new CommandFailure(
-                    ExitCode.INTERNAL_ERROR, "the verifying process says one thing and ends with another");
+                    ExitCode.INTERNAL_ERROR, "the exit code of the verification process contradicts its report");
         }
         return report;
     }

@@ -92,7 +92,8 @@ public final class FirstAmendment {
             Path offline = files.offline().resolve(member.value());
             SigningKey key = new OfflineKeys(member, offline, Ed25519.preferred())
                     .keyFor(firstEpoch.document())
-                    .orElseThrow(() -> failure("the recovery key of %s is not in %s".formatted(member, offline), null));
+                    .orElseThrow(() ->
+                            failure("the recovery key of %s is missing from %s".formatted(member, offline), null));
             signatures.add(new MemberSignature(member, key.sign(bytes)));
         }
         return amendment.withSignatures(signatures);
@@ -102,7 +103,8 @@ public final class FirstAmendment {
         long pause = FIRST_PAUSE_MILLISECONDS;
         while (!isInForce(member)) {
             if (System.nanoTime() - startNanos > TIMEOUT.toNanos()) {
-                throw failure("%s has not seen all lanes enter it in time".formatted(member), null);
+                throw failure(
+                        "timed out waiting for %s to report that it is in force on all lanes".formatted(member), null);
             }
             vertx.timer(pause).await();
             pause = Math.min(pause + FIRST_PAUSE_MILLISECONDS, MAX_PAUSE_MILLISECONDS);
@@ -117,15 +119,15 @@ public final class FirstAmendment {
     private Response send(OrganizationId member, Supplier<Future<Response>> request) {
         Response reply = retrying.send(request)
                 .recover(cause ->
-                        Future.failedFuture(failure("the service of %s does not answer".formatted(member), cause)))
+                        Future.failedFuture(failure("the service of %s is not responding".formatted(member), cause)))
                 .await();
         if (!reply.isSuccess()) {
-            throw failure("the service of %s says: %s".formatted(member, reply.problem()), null);
+            throw failure("the service of %s returned an error: %s".formatted(member, reply.problem()), null);
         }
         return reply;
     }
 
     private static CommandFailure failure(String reason, Throwable cause) {
-        return CommandFailure.unreachable("could not make the first amendment: " + reason, cause);
+        return CommandFailure.unreachable("could not apply the first amendment: " + reason, cause);
     }
 }

@@ -64,9 +64,9 @@ public final class Gateways implements AutoCloseable {
             if (YAML.readTree(file.toFile()) instanceof ObjectNode settings) {
                 return settings;
             }
-            throw CommandFailure.usage(file + " must have settings, as keys and values");
+            throw CommandFailure.usage(file + " must contain settings as YAML keys and values");
         } catch (IOException unreadable) {
-            throw CommandFailure.usage(file + " cannot be read as YAML");
+            throw CommandFailure.usage("cannot read " + file + " as YAML");
         }
     }
 
@@ -88,7 +88,7 @@ public final class Gateways implements AutoCloseable {
                 Organization member = members.stream()
                         .filter(each -> each.id().value().equals(name))
                         .findFirst()
-                        .orElseThrow(() -> CommandFailure.usage(name + " is no founder of this consortium"));
+                        .orElseThrow(() -> CommandFailure.usage(name + " is not a founding member of this consortium"));
                 running.put(member.id(), gateway(member, addresses));
                 started.add(vertx.deployVerticle(running.get(member.id())));
             }
@@ -97,7 +97,7 @@ public final class Gateways implements AutoCloseable {
                             CommandFailure.unreachable("could not start a gateway: " + failure.getMessage(), failure)))
                     .await();
         } catch (SettingsException invalid) {
-            throw CommandFailure.usage("the settings of the gateways: " + invalid.getMessage());
+            throw CommandFailure.usage("invalid gateway settings: " + invalid.getMessage());
         } catch (IOException unreadable) {
             throw CommandFailure.unreachable("could not start a gateway: " + unreadable.getMessage(), unreadable);
         }
@@ -152,7 +152,7 @@ public final class Gateways implements AutoCloseable {
         running.keySet()
                 .forEach(id -> lines.add("  %-16s 127.0.0.1:%d  %s/v1/messages".formatted(id, mllpPort(id), api(id))));
         if (!lines.isEmpty()) {
-            lines.add(0, "Send HL7 v2 over MLLP, and see what waits or was refused:");
+            lines.add(0, "Send HL7 v2 over MLLP, and list pending or refused messages:");
             lines.add("");
         }
         return lines;

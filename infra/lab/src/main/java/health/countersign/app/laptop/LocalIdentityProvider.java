@@ -143,7 +143,7 @@ public final class LocalIdentityProvider {
                         || (isPage(page, dashboard, "/") && isSelected(context, each.getKey())))
                 .map(Map.Entry::getKey)
                 .findFirst()
-                .orElseThrow(() -> Problems.malformed("'redirect_uri' is no page of this consortium."));
+                .orElseThrow(() -> Problems.malformed("'redirect_uri' is not a page of this consortium."));
         if (!"S256".equals(context.request().getParam("code_challenge_method"))) {
             throw Problems.malformed("'code_challenge_method' must be S256.");
         }
@@ -238,12 +238,12 @@ public final class LocalIdentityProvider {
         context.response()
                 .setStatusCode(403)
                 .putHeader("content-type", "text/plain")
-                .end("Open the link that 'countersign up' printed: it signs this browser in.");
+                .end("Open the link that 'countersign up' printed to sign in with this browser.");
     }
 
     private static String parameter(RoutingContext context, String name) {
         return Optional.ofNullable(context.request().getParam(name))
-                .orElseThrow(() -> Problems.malformed("'%s' is missing.".formatted(name)));
+                .orElseThrow(() -> Problems.malformed("The parameter '%s' is missing.".formatted(name)));
     }
 
     private static String form(RoutingContext context, String name) {

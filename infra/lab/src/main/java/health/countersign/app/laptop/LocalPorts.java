@@ -102,7 +102,7 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
         check(taken, ledgerStream(), "the ledger's event stream");
         if (!taken.isEmpty()) {
             throw CommandFailure.unreachable(
-                    "these ports are in use: %s; stop what uses them, or choose others with --port, --kafka-port, "
+                    "these ports are in use: %s; free them, or choose other ports with --port, --kafka-port, "
                                     .formatted(String.join(", ", taken))
                             + "--ledger-port, or --free-ports",
                     null);

@@ -59,7 +59,7 @@ public final class FhirLoad {
         for (int i = 0; i < settings.cards(); i++) {
             cards.add(loadClient.open(author()).await());
         }
-        console.note("%d cards are open".formatted(cards.size()));
+        console.note("opened %d cards".formatted(cards.size()));
         IntSupplier chosen = settings.distribution().sampler(cards.size(), SEED);
         Supplier<Future<?>> change = () -> loadClient.sendUntilAccepted(cards.get(chosen.getAsInt()));
         Supplier<Future<?>> create = () -> create(cards.get(chosen.getAsInt()));
@@ -82,7 +82,7 @@ public final class FhirLoad {
     private void measureReads() {
         Card large = cards.get(0);
         List<String> ids = addObservations(large, LONG_CARD);
-        console.note("a card has %,d Observations".formatted(ids.size()));
+        console.note("added %,d Observations to one card".formatted(ids.size()));
         int[] next = {0};
         printResult(
                 "reads by id",

@@ -62,7 +62,7 @@ record LoadClient(ConsortiumClients clients, int bytes) {
 
     private static Future<ChangeTimestamps> timestamps(long accepted, Outcome outcome) {
         if (!outcome.isCommitted()) {
-            return Future.failedFuture("not committed: " + outcome.code());
+            return Future.failedFuture("the change was not committed: " + outcome.code());
         }
         Instant committedAt = OffsetDateTime.parse(outcome.event().time()).toInstant();
         long ago = Duration.between(committedAt, WallClock.system().instant()).toNanos();

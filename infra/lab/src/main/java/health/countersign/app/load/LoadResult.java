@@ -31,7 +31,8 @@ public record LoadResult(
     public String comparedTo(LoadResult single) {
         double before = single.measured().middleRate();
         double now = measured().middleRate();
-        return "one by one           %.1f/s with one change in each transaction, %.0f/s in batches: %.0f times as many"
+        return ("one by one           %.1f/s with one change per transaction, %.0f/s with batching:"
+                        + " %.0f times as fast")
                 .formatted(before, now, now / before);
     }
 
@@ -47,22 +48,23 @@ public record LoadResult(
                         measured.confirmedRate(),
                         measured.offered()));
         if (measured.refused() > 0) {
-            lines.add("refused              %,d at once, because too many waited".formatted(measured.refused()));
+            lines.add("refused              %,d on submission, because too many changes were pending"
+                    .formatted(measured.refused()));
         }
         lines.add("submit to accepted   " + measured.accepted());
         lines.add("submit to committed  " + measured.committed());
         lines.add("submit to delivered  " + measured.delivered());
-        lines.add("queue                %s, %,.0f waited at the end"
+        lines.add("queue                %s, %,.0f changes pending near the end of the run"
                 .formatted(
                         measured.backlog().isSteady() ? "held" : "GROWS",
                         measured.backlog().finalMean()));
         cpuSeconds.forEach((process, seconds) -> lines.add(
-                "CPU %-16s %.1f s, %.2f s for 1,000 changes".formatted(process, seconds, 1_000 * seconds / confirmed)));
+                "CPU %-16s %.1f s, %.2f s per 1,000 changes".formatted(process, seconds, 1_000 * seconds / confirmed)));
         // If the consortium runs elsewhere, so does its broker, and this process's counters say nothing about it.
         if (activity.wakeUps() > 0 && activity.requests() > 0) {
             lines.addAll(inThisProcess(confirmed));
         }
-        lines.add("ledger               %,d bytes for each change, %.1f changes in a transaction"
+        lines.add("ledger               %,d bytes per change, %.1f changes per transaction"
                 .formatted(ledger.bytes() / confirmed, (double) confirmed / Math.max(1, ledger.transactions())));
         return lines;
     }
@@ -73,12 +75,12 @@ public record LoadResult(
                         .sum()
                 / confirmed;
         return List.of(
-                "for each change      threads of this process woke up %,d times, its broker had %,d requests"
+                "for each change      %,d thread wake-ups in this process, %,d requests to its Kafka broker"
                         .formatted(activity.wakeUps() / confirmed, activity.requests() / confirmed),
-                "signatures alone     need %.1f s for 1,000 changes; all that was done took %.0f times as much"
+                "signatures alone     need %.1f s of CPU per 1,000 changes; total CPU time was %.0f times that"
                         .formatted(signatures.milliseconds(), each / signatures.milliseconds()),
-                "each organization    %.2f ms of processor time for a change: %.0f ms, shared by %d"
+                "each organization    %.2f ms of CPU per change (%.0f ms in total, shared by %d organizations)"
                         .formatted(each / organizations, each, organizations),
-                "event log            %,d bytes for each change".formatted(activity.logBytes() / confirmed));
+                "event log            %,d bytes per change".formatted(activity.logBytes() / confirmed));
     }
 }

@@ -53,7 +53,7 @@ public final class LoadRun {
     /** Opens the cards and sends the warm-up changes. */
     public void warmUp() throws Exception {
         openCards();
-        console.note("%d cards are open".formatted(cards.size()));
+        console.note("opened %d cards".formatted(cards.size()));
         send("warm-up", settings.warmUp(), settings.rate());
     }
 
@@ -122,7 +122,8 @@ public final class LoadRun {
         } catch (TimeoutException late) {
             throw new CommandFailure(
                     ExitCode.NO,
-                    "some changes were not confirmed within %d s: check that every service runs, or lower --rate"
+                    ("some changes were not confirmed within %d s:"
+                                    + " check that all services are running, or lower --rate")
                             .formatted(seconds),
                     late);
         }

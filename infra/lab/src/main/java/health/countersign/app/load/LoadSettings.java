@@ -11,7 +11,9 @@ package health.countersign.app.load;
 public record LoadSettings(int changes, int warmUp, int cards, double rate, int bytes, CardDistribution distribution) {
     public LoadSettings {
         if (changes < 1 || warmUp < 0 || cards < 1 || rate <= 0 || bytes < 1_024) {
-            throw new IllegalArgumentException("numbers must be positive, and entries must have at least 1,024 bytes");
+            throw new IllegalArgumentException(
+                    "changes, cards and rate must be positive, warm-up must not be negative, and bytes"
+                            + " must be at least 1,024");
         }
     }
 

@@ -90,7 +90,7 @@ final class Measurements {
             return "held";
         }
         if (!backlog.isSteady()) {
-            return "the queue grows";
+            return "the queue is growing";
         }
         return failed > 0 ? "%,d failed".formatted(failed) : "%,d refused".formatted(refused);
     }

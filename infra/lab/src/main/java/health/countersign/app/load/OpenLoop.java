@@ -71,7 +71,8 @@ final class OpenLoop {
                         measured.countRefusal();
                     } else {
                         measured.countFailure();
-                        progress.remark("failed: " + result.cause().getMessage());
+                        progress.remark("failed to send or commit a change: "
+                                + result.cause().getMessage());
                     }
                     progress.step();
                     if (measured.done() == total) {

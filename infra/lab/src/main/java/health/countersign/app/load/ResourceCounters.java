@@ -87,7 +87,7 @@ final class ResourceCounters {
             }
             return sum;
         } catch (JMException e) {
-            throw new IllegalStateException("the broker's meters cannot be read", e);
+            throw new IllegalStateException("cannot read the Kafka broker's JMX metrics", e);
         }
     }
 }

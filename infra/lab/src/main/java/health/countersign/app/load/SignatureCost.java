@@ -29,7 +29,7 @@ record SignatureCost(double milliseconds) {
         long signed = processorTime();
         for (int i = 0; i < ITERATIONS; i++) {
             if (!ed25519.verifies(key.publicKey(), message(i), signatures[i])) {
-                throw new IllegalStateException("a signature that was just made does not verify");
+                throw new IllegalStateException("a newly created signature failed verification");
             }
         }
         long verified = processorTime();

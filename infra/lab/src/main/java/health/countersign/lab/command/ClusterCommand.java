@@ -17,8 +17,9 @@ import picocli.CommandLine.Option;
         name = "cluster",
         description = {
             "Runs Kafka, BigchainDB and PostgreSQL as real processes on this machine.",
-            "Organizations share these: Kafka brokers, BigchainDB nodes with Tendermint, and a PostgreSQL "
-                    + "server for the read models. They keep running when the command has ended.",
+            "The cluster is the infrastructure that the organizations share: Kafka brokers, BigchainDB"
+                    + " nodes with Tendermint, and a PostgreSQL server for the read models."
+                    + " The processes keep running after the command exits.",
             "This requires Python 3.10 or 3.11 with venv, Go 1.21 or newer, and the PostgreSQL server "
                     + "(unless --no-postgres is given)."
         },
@@ -30,8 +31,8 @@ import picocli.CommandLine.Option;
             "  countersign cluster down"
         },
         exitCodeList = {
-            "0:Success: everything runs, or after 'down', nothing.",
-            "1:Some processes do not run.",
+            "0:Success: all processes are running, or, after 'down', all are stopped.",
+            "1:Some processes are not running.",
             "2:Invalid usage.",
             "3:Failed to start."
         },
@@ -45,7 +46,7 @@ public final class ClusterCommand extends CommandGroup {
                 names = "--dir",
                 paramLabel = "DIR",
                 defaultValue = DEFAULT,
-                description = "Directory for all data of the cluster (default: ${DEFAULT-VALUE}).")
+                description = "Data directory of the cluster (default: ${DEFAULT-VALUE}).")
         private Path directory;
 
         LocalCluster cluster() {
@@ -57,7 +58,7 @@ public final class ClusterCommand extends CommandGroup {
     static LocalCluster find(Path directory) {
         return LocalCluster.find(directory)
                 .orElseThrow(() -> CommandFailure.unreachable(
-                        "no cluster was started in %s: choose another directory, or start one there: %s"
+                        "no cluster found in %s; choose another directory, or start a cluster there: %s"
                                 .formatted(directory, ShellCommand.of("cluster", "up", "--dir", directory)),
                         null));
     }
@@ -66,14 +67,15 @@ public final class ClusterCommand extends CommandGroup {
     @Command(
             name = "up",
             description = {
-                "Starts the processes of the cluster that do not run yet.",
-                "The command ends when all of them are ready. The first time, BigchainDB and Tendermint are "
-                        + "built from published packages, which takes some minutes. Later starts take seconds."
+                "Starts the cluster processes that are not already running.",
+                "The command exits when all processes are ready. The first start builds BigchainDB and"
+                        + " Tendermint from published packages, which takes several minutes."
+                        + " Later starts take seconds."
             },
             exitCodeList = {
-                "0:All processes run.",
+                "0:All processes are running.",
                 "2:Invalid usage.",
-                "3:This machine lacks something, or a process failed to start."
+                "3:A prerequisite is missing on this machine, or a process failed to start."
             })
     static final class Up extends ConsoleCommand {
         @Mixin
@@ -93,10 +95,10 @@ public final class ClusterCommand extends CommandGroup {
     /** {@code countersign cluster status}. */
     @Command(
             name = "status",
-            description = "Shows which processes of the cluster run, and where.",
+            description = "Shows the status and address of each cluster process.",
             exitCodeList = {
-                "0:All processes run.",
-                "1:Some processes do not run.",
+                "0:All processes are running.",
+                "1:Some processes are not running.",
                 "2:Invalid usage.",
                 "3:There is no cluster in the directory."
             })
@@ -117,7 +119,7 @@ public final class ClusterCommand extends CommandGroup {
             name = "down",
             description = {
                 "Stops the processes of the cluster.",
-                "Their data stays, and 'cluster up' continues with it."
+                "The data is preserved, and the next 'cluster up' reuses it."
             },
             exitCodeList = {
                 "0:All processes are stopped.",

@@ -65,9 +65,9 @@ final class ClusterDemo {
     private boolean runOn(DemoRun run, LocalCluster cluster, Runnable halfWay) throws Exception {
         ProgramPorts ports = LocalPorts.anyFree();
         ClusterConsortium consortium = ClusterConsortium.prepare(
-                cluster, files, Agreement.laptop(), ports, step -> console.note("made ready: " + step));
+                cluster, files, Agreement.laptop(), ports, step -> console.note("prepared " + step));
         programs.start(consortium.folder(), ports, program -> console.note("started " + program));
-        console.line("%d programs run, each a process of its own; logs in %s"
+        console.line("%d programs are running, each in its own process; logs in %s"
                 .formatted(programs.running().size(), files.log().getParent()));
         RunningConsortium running = new RunningConsortium(
                 files, consortium.folder().consortium(), Addresses.read(files.addresses()), consortium.operator());
@@ -81,7 +81,7 @@ final class ClusterDemo {
         int node = cluster.ledger().nodes().size() - 1;
         List<Integer> brokers = cluster.kafka().brokers();
         int broker = brokers.get(brokers.size() - 1);
-        console.note("half-way: killing node %d of the ledger and broker %d".formatted(node + 1, broker));
+        console.note("halfway point reached: killing ledger node %d and broker %d".formatted(node + 1, broker));
         cluster.ledger().node(node).kill();
         cluster.kafka().kill(broker);
     }

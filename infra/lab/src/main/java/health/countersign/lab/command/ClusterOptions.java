@@ -13,14 +13,16 @@ public final class ClusterOptions {
             names = "--validators",
             paramLabel = "1|4",
             defaultValue = "4",
-            description = "Number of BigchainDB nodes. With 4 nodes, one may fail (default: ${DEFAULT-VALUE}).")
+            description = "Number of BigchainDB nodes. Four nodes tolerate the failure of one (default:"
+                    + " ${DEFAULT-VALUE}).")
     private int validators;
 
     @Option(
             names = "--brokers",
             paramLabel = "1|3",
             defaultValue = "3",
-            description = "Number of Kafka brokers. With 3 brokers, one may fail (default: ${DEFAULT-VALUE}).")
+            description = "Number of Kafka brokers. Three brokers tolerate the failure of one (default:"
+                    + " ${DEFAULT-VALUE}).")
     private int brokers;
 
     @Option(
@@ -28,8 +30,7 @@ public final class ClusterOptions {
             negatable = true,
             defaultValue = "true",
             fallbackValue = "true",
-            description =
-                    "Keep the read models on a PostgreSQL server instead of in files (default: ${DEFAULT-VALUE}).")
+            description = "Store the read models in PostgreSQL instead of in files (default: ${DEFAULT-VALUE}).")
     private boolean postgres;
 
     /** Starts the processes that are not running yet. A missing prerequisite is reported in one sentence. */

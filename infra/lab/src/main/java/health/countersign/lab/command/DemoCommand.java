@@ -28,9 +28,9 @@ import picocli.CommandLine.ParentCommand;
         name = "demo",
         description = {
             "Runs a whole consortium, sends it patient records and attacks it.",
-            "Five organizations, a Kafka broker and a ledger node start in this JVM. Whole patients are "
-                    + "sent through the organizations that own their records, and ten attacks are carried out. Then "
-                    + "a new process verifies every lane, and the command reports the outcome of every entry."
+            "Five organizations, a Kafka broker and a ledger node start in this JVM. The demo submits"
+                    + " complete patient records through the organizations that own them, and runs ten attacks. A"
+                    + " new process then verifies every lane, and the command reports the outcome of every entry."
         },
         footer = {
             "  countersign demo",
@@ -39,9 +39,9 @@ import picocli.CommandLine.ParentCommand;
             "  countersign demo --cluster           run on real Kafka and BigchainDB"
         },
         exitCodeList = {
-            "0:Every entry was committed, every attack failed, and all verdicts are right.",
-            "1:At least one of these is not the case.",
-            "2:Invalid usage, or no bundles.",
+            "0:All entries were committed, all attacks were blocked, and verification gave the expected result.",
+            "1:At least one of these checks failed.",
+            "2:Invalid usage, or no FHIR bundles were found.",
             "3:Failed to start."
         })
 public final class DemoCommand extends ConsoleCommand {
@@ -53,14 +53,13 @@ public final class DemoCommand extends ConsoleCommand {
     @Option(
             names = "--input",
             paramLabel = "PATH",
-            description = "FHIR R4 file, or folder with subfolders, to send instead of the patients that come with the "
-                    + "program (" + FhirFileReader.EXTENSIONS + ").")
+            description = "FHIR R4 file, or directory to search recursively, to send instead of the built-in"
+                    + " sample patients (" + FhirFileReader.EXTENSIONS + ").")
     private Path input;
 
     @Option(
             names = "--allow-refused",
-            description = "Accept refused entries, for data that is known to have errors. They do not make the exit "
-                    + "code 1.")
+            description = "Do not exit with code 1 when entries are refused. Use this for data with known errors.")
     private boolean allowRefused;
 
     @Option(
@@ -69,7 +68,7 @@ public final class DemoCommand extends ConsoleCommand {
             description = "Directory for all data. Default: a temporary directory that is removed at the end.")
     private Path directory;
 
-    @Option(names = "--keep", description = "Keep running at the end, and print addresses and a token.")
+    @Option(names = "--keep", description = "Keep running after the demo, and print the addresses and an access token.")
     private boolean keep;
 
     @Option(
@@ -81,9 +80,9 @@ public final class DemoCommand extends ConsoleCommand {
 
     @Option(
             names = "--cluster",
-            description = "Run on a cluster (see 'countersign cluster') of BigchainDB with Tendermint, Kafka and "
-                    + "PostgreSQL, with every service as a separate process. --dir is then the cluster's directory, "
-                    + "which is kept.")
+            description = "Run on a cluster of BigchainDB with Tendermint, Kafka and PostgreSQL (see"
+                    + " 'countersign cluster'), with each service in a separate process."
+                    + " In this mode, --dir is the cluster's directory and is not deleted.")
     private boolean cluster;
 
     @Option(
@@ -152,8 +151,8 @@ public final class DemoCommand extends ConsoleCommand {
         // One attack needs a second lane, to which its card does not belong.
         LocalConsortiumSettings settings = new LocalConsortiumSettings(
                 files, LocalPorts.free(), Agreement.laptop().withLanes(2));
-        console.line("one broker and one ledger node in this JVM; left out are BigchainDB, a cluster of brokers and"
-                + " PostgreSQL: 'demo --cluster' has them");
+        console.line("running one broker and one ledger node in this JVM;"
+                + " use 'demo --cluster' for real BigchainDB, a Kafka cluster and PostgreSQL");
         try (LocalConsortium local = StartupReporter.start(console, settings)) {
             boolean passed = run.run(local.running(), () -> {});
             keepRunning(console, StartupBanner.lines(local), stop);

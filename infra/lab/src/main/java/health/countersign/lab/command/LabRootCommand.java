@@ -28,12 +28,12 @@ import picocli.CommandLine.Command;
             "  countersign COMMAND --help           show what a command does"
         },
         exitCodeList = {
-            "0:Success, and the answer is yes.",
-            "1:The answer is no: not verified, refused, or an attack succeeded.",
+            "0:Success.",
+            "1:Negative result: verification failed, a request was refused, or an attack succeeded.",
             "2:Invalid usage.",
             "3:Failed to start, or cannot reach a service or the ledger.",
-            "4:No decision within the given time.",
-            "70:Internal error of this program."
+            "4:Timed out waiting for a decision.",
+            "70:Internal error."
         },
         subcommands = {
             UpCommand.class,

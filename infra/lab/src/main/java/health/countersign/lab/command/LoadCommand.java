@@ -34,9 +34,9 @@ import picocli.CommandLine.ParentCommand;
         name = "load",
         description = {
             "Measures how fast a consortium confirms changes that arrive at a steady rate.",
-            "It uses the running consortium in --dir, or else starts one in this JVM. It prints how many "
-                    + "changes were confirmed per second, how long each took from the time it was due, as seen over "
-                    + "HTTP and WebSocket, and what that cost in processor time and on the ledger."
+            "The command uses the running consortium in --dir, or starts one in this JVM. It prints the"
+                    + " changes confirmed per second, the latency from each change's scheduled send time as"
+                    + " observed over HTTP and WebSocket, and the cost in CPU time and ledger storage."
         },
         footer = {
             "  countersign load --rate 200 --changes 12000",
@@ -48,8 +48,8 @@ import picocli.CommandLine.ParentCommand;
             "  countersign load --dir data --process 4711"
         },
         exitCodeList = {
-            "0:All changes were confirmed, and no queue grew.",
-            "1:A change failed or was refused, or a queue grew.",
+            "0:All changes were confirmed, and the backlog did not grow.",
+            "1:A change failed or was refused, or the backlog grew.",
             "2:Invalid usage.",
             "3:Failed to start, or cannot reach a service."
         })
@@ -100,22 +100,23 @@ public final class LoadCommand extends ConsoleCommand {
 
     @Option(
             names = "--find-rate",
-            description = "Raise the rate by a quarter, with --changes each time, until one fails or is "
-                    + "refused, or a queue grows.")
+            description = "Find the highest sustainable rate. Each round sends --changes changes and then raises"
+                    + " the rate by a quarter, until a change fails or is refused, or the backlog grows.")
     private boolean findRate;
 
     @Option(
             names = "--fhir",
             paramLabel = "CLIENTS",
-            description = "Create Observations through /fhir with this number of clients instead, and compare with "
-                    + "plain changes.")
+            description = "Instead of sending at a steady rate, create Observations through /fhir with this many"
+                    + " concurrent clients, and compare the throughput with plain changes.")
     private Optional<Integer> fhirClients = Optional.empty();
 
     @Option(
             names = "--organizations",
             paramLabel = "N",
-            description = "Start so many, 5 to 400: a fifth are billing offices and a fifth insurers. Five sign, and "
-                    + "each card has four parties. Default: five that are parties of every card.")
+            description = "Number of organizations to start, from 5 to 400. One fifth are billing offices and"
+                    + " one fifth are insurers. Five organizations sign batches, and each card has four"
+                    + " parties. Default: five organizations that are all parties to every card.")
     private Optional<Integer> organizations = Optional.empty();
 
     @Option(
@@ -126,14 +127,14 @@ public final class LoadCommand extends ConsoleCommand {
 
     @Option(
             names = "--real-ledger",
-            description = "Start the consortium on a real BigchainDB node, and first measure some changes with one "
-                    + "transaction each.")
+            description = "Start the consortium on a real BigchainDB node, and first measure a baseline with one"
+                    + " change per transaction.")
     private boolean realLedger;
 
     @Option(
             names = "--process",
             paramLabel = "PID",
-            description = "Also count the processor time of this process. May be repeated.")
+            description = "Also count the CPU time of the process with this ID. Can be repeated.")
     private List<Long> processes = new ArrayList<>();
 
     @Override
@@ -169,7 +170,7 @@ public final class LoadCommand extends ConsoleCommand {
                     .orElseGet(Agreement::laptop)
                     .withLanes(1);
         } catch (IllegalArgumentException invalid) {
-            throw CommandFailure.usage("--organizations: " + invalid.getMessage());
+            throw CommandFailure.usage("invalid value for --organizations: " + invalid.getMessage());
         }
     }
 
@@ -192,7 +193,7 @@ public final class LoadCommand extends ConsoleCommand {
             try (LocalConsortium running =
                             StartupReporter.start(console, localSettings(ledger, files, founders, ONE_BY_ONE));
                     DemoSession demoSession = new DemoSession(running.files())) {
-                console.note("one change in each transaction");
+                console.note("measuring with one change per transaction");
                 single =
                         warmedUpRun(console, settings.scaledDown(), demoSession).measure();
             }
@@ -220,7 +221,8 @@ public final class LoadCommand extends ConsoleCommand {
     private int measure(Console console, LoadSettings settings, ConsortiumFiles files, Optional<LoadResult> single)
             throws Exception {
         try (DemoSession demoSession = new DemoSession(files)) {
-            console.line("%,d changes of %,d bytes over %,d cards, %s, %.0f a second, %s, %d processors"
+            console.line(("%,d changes of %,d bytes across %,d cards, %s distribution, %.0f changes/s, signature"
+                            + " provider %s, %d processors")
                     .formatted(
                             changes,
                             bytes,

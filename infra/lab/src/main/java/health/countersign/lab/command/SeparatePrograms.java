@@ -87,7 +87,7 @@ final class SeparatePrograms implements AutoCloseable {
     private void watch(ProgramProcess program) {
         program.process().onExit(() -> {
             if (!stopping) {
-                console.note("%s has ended, its log is %s"
+                console.note("%s has exited; see its log in %s"
                         .formatted(program.name(), program.process().log()));
             }
         });

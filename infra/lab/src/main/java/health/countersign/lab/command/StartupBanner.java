@@ -51,7 +51,7 @@ final class StartupBanner {
                 .orElseGet(() -> addresses.services().keySet().iterator().next());
         List<String> lines = new ArrayList<>();
         lines.add("");
-        lines.add("For trials on one machine: the keys of all organizations are in " + files.directory());
+        lines.add("For local evaluation only: the keys of all organizations are in " + files.directory());
         addresses.services().forEach((organization, uri) -> lines.add(line(organization, uri)));
         lines.add(line("ledger", addresses.ledger()));
         lines.add(line("kafka", addresses.kafka()));
@@ -65,7 +65,7 @@ final class StartupBanner {
         lines.add("Look at records in a browser:");
         lines.add("  " + page.apply(first));
         lines.add("");
-        lines.add("Follow changes, or find one that you sent:");
+        lines.add("Watch changes live, or look up a change that you sent:");
         lines.add("  " + dashboard.apply(first));
         lines.add("");
         return lines;

@@ -32,20 +32,20 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "up",
         description = {
-            "Runs a whole consortium, for trials on one machine.",
-            "A Kafka broker, a ledger node, every organization's service, the validator and the dashboard "
-                    + "run in one JVM. With --processes, --copies or --cluster, each program runs as a separate "
-                    + "process and stops with this one.",
-            "All data is in one directory. Start again in the same directory to continue. Press Ctrl-C to "
-                    + "stop. Acknowledged changes survive a crash or a kill.",
-            "The first start also makes the first amendment, with the recovery keys in the directory."
+            "Runs a whole consortium on one machine, for evaluation.",
+            "A Kafka broker, a ledger node, every organization's service, the validator and the"
+                    + " dashboard run in one JVM. With --processes, --copies or --cluster, each program runs as a"
+                    + " separate process and stops when this command stops.",
+            "All data is stored in one directory. To resume, start again with the same directory."
+                    + " Press Ctrl-C to stop. Acknowledged changes survive a crash or a kill.",
+            "The first start also applies the first amendment, signed with the recovery keys in the directory."
         },
         footer = {
             "  countersign up",
             "  countersign up --dir data --port 18080",
             "  countersign up --consortium agreement.json --free-ports",
             "  countersign up --copies 2            survive the loss of any one process",
-            "  countersign up --copies 2 --cluster  the same after 'countersign cluster up'"
+            "  countersign up --copies 2 --cluster  likewise, after 'countersign cluster up'"
         },
         exitCodeList = {
             "0:Stopped as requested.",
@@ -62,9 +62,9 @@ public final class UpCommand extends ConsoleCommand {
     @Option(
             names = "--consortium",
             paramLabel = "FILE",
-            description = "File with the founders' agreement, for the first start (JSON with id, founders, sections, "
-                    + "seal, partners, lanes and ledger). Default: two hospitals, a clinic, a billing office and an "
-                    + "insurer.")
+            description = "Founders' agreement to use on the first start (a JSON file with id, founders,"
+                    + " sections, seal, partners, lanes and ledger). Default:"
+                    + " two hospitals, a clinic, a billing office and an insurer.")
     private Path agreement;
 
     @Option(
@@ -87,7 +87,7 @@ public final class UpCommand extends ConsoleCommand {
                     + ").")
     private int ledgerPort = LocalPorts.LEDGER;
 
-    @Option(names = "--free-ports", description = "Use any free ports instead.")
+    @Option(names = "--free-ports", description = "Use any free ports instead of the configured ones.")
     private boolean freePorts;
 
     @Option(
@@ -98,8 +98,8 @@ public final class UpCommand extends ConsoleCommand {
     @Option(
             names = "--copies",
             paramLabel = "N",
-            description = "Number of processes of each service, of the dashboard and of the validator. Validators "
-                    + "belong to different organizations.")
+            description = "Number of replicas of each service, the dashboard and the validator."
+                    + " Each validator replica belongs to a different organization.")
     private int copies = 1;
 
     @Option(
@@ -114,8 +114,8 @@ public final class UpCommand extends ConsoleCommand {
     @Option(
             names = "--gateway",
             paramLabel = "ORGANIZATION",
-            description = "Organization that gets a gateway for HL7 v2 and X12; can be repeated. Default: the first "
-                    + "hospital and the billing office, on the ports from " + GatewayFolder.MLLP_PORT
+            description = "Organization for which to start an HL7 v2 and X12 gateway. Can be repeated. Default:"
+                    + " the first hospital and the billing office, on ports starting at " + GatewayFolder.MLLP_PORT
                     + " if they are free.")
     private List<String> withGateway = new ArrayList<>();
 
@@ -193,7 +193,7 @@ public final class UpCommand extends ConsoleCommand {
         }
         return () -> {
             FirstAmendment.apply(files);
-            console.note("made the first amendment");
+            console.note("applied the first amendment");
         };
     }
 
@@ -207,7 +207,7 @@ public final class UpCommand extends ConsoleCommand {
         }
         if (!ClusterCommand.find(cluster).isRunning()) {
             throw CommandFailure.unreachable(
-                    "some processes of the cluster do not run; start them: "
+                    "some cluster processes are not running; start them with: "
                             + ShellCommand.of("cluster", "up", "--dir", cluster),
                     null);
         }

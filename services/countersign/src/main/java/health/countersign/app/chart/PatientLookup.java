@@ -37,13 +37,14 @@ public final class PatientLookup {
             }
         }
         if (found.isEmpty()) {
-            throw CommandFailure.no("nobody found: " + search);
+            throw CommandFailure.no("no patient matches the search: " + search);
         }
         String first = found.keySet().iterator().next();
         if (found.size() > 1
                 && !FhirValueFormatter.each(service.apply("/v1/cards/" + first).path("joined"), JsonNode::asText)
                         .containsAll(found.keySet())) {
-            StringBuilder people = new StringBuilder("more than one person found: give one of these cards");
+            StringBuilder people =
+                    new StringBuilder("more than one patient matches the search; specify one of these card IDs");
             found.forEach((card, patient) -> people.append("\n  %s  %s"
                     .formatted(
                             card,

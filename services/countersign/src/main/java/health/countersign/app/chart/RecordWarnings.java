@@ -12,7 +12,7 @@ record RecordWarnings(PatientChart chart) {
     private static final String READER_ONLY = "reader-only";
 
     private static final String VERIFICATION_FAILED =
-            "changes on the ledger do not count, because too few organizations signed them";
+            "some changes on the ledger are invalid, because too few organizations signed them";
 
     boolean isEmpty() {
         return flags().isEmpty();

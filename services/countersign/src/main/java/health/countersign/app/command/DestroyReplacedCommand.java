@@ -27,22 +27,23 @@ import picocli.CommandLine.Option;
 @Command(
         name = "destroy-replaced",
         description = {
-            "Destroys the wrapping keys that amendments have replaced.",
-            "They open what Kafka keeps of erased sections. Your service tells which keys hold now; these stay, and so "
-                    + "do keys that wait for an amendment. Without --yes it only says what would be lost."
+            "Destroys old wrapping keys after a key rotation.",
+            "The old keys can still decrypt erased sections that remain in Kafka. The command asks your"
+                    + " service which keys are current. It does not destroy current keys, or new keys whose"
+                    + " amendment is still pending. Without --yes, it only shows what would be lost."
         },
         footer = {
             "  countersign keys destroy-replaced --dir data",
             "  countersign keys destroy-replaced --dir data --yes"
         },
         exitCodeList = {
-            "0:No replaced wrapping key is left.",
-            "1:Nothing was destroyed: it is too early, or --yes is missing.",
-            "2:Invalid usage, or these are not the keys of a member.",
-            "3:Cannot reach the service, or change the files."
+            "0:No replaced wrapping keys remain.",
+            "1:Nothing was destroyed: the old keys are still needed, or --yes is missing.",
+            "2:Invalid usage, or the keys are not the current keys of a member.",
+            "3:Cannot reach the service or modify the key files."
         })
 final class DestroyReplacedCommand extends ServiceCommand {
-    @Option(names = "--yes", description = "Destroy them. This cannot be undone.")
+    @Option(names = "--yes", description = "Destroy the replaced keys. This cannot be undone.")
     private boolean yes;
 
     @Override
@@ -52,7 +53,7 @@ final class DestroyReplacedCommand extends ServiceCommand {
             return destroy(directory, console);
         } catch (IOException failed) {
             throw CommandFailure.unreachable(
-                    "the keys in %s cannot be read or changed: %s".formatted(directory, failed), failed);
+                    "cannot read or modify the keys in %s: %s".formatted(directory, failed), failed);
         } catch (MalformedException unusable) {
             throw CommandFailure.usage(unusable.getMessage(), unusable);
         }
@@ -64,24 +65,26 @@ final class DestroyReplacedCommand extends ServiceCommand {
         KeyDirectory keys = new KeyDirectory(directory, Ed25519.preferred());
         List<PublicKey> replaced = findReplaced(latest, keys.wrappingKeys(), directory);
         if (replaced.isEmpty()) {
-            console.line("no replaced wrapping key is in " + directory);
+            console.line("no replaced wrapping keys found in " + directory);
             return ExitCode.OK;
         }
         requireUnneeded(service.status().json(), latest);
         String description =
                 "%s in %s".formatted(StatusFormatter.count(replaced.size(), "replaced wrapping key"), directory);
-        console.line("Without the %s, %s cannot read old proposals in Kafka any more."
+        console.line("Without the %s, %s can no longer read old proposals in Kafka."
                 .formatted(description, caller.organization()));
-        console.line("If it loses its read model, it gets the keys of sections from other readers. A section whose "
-                + "readers all lose their read models is lost: back up the read model.");
+        console.line("If the organization loses its read model, it recovers the section keys from other"
+                + " readers. If all readers of a section lose their read models, the section is lost, so"
+                + " back up the read model.");
         if (!yes) {
-            console.line("nothing is destroyed yet; next:");
+            console.line("nothing was destroyed yet; to destroy the keys, run:");
             console.line("  " + caller.appendTo(ShellCommand.of("keys", "destroy-replaced", "--yes")));
             return ExitCode.NO;
         }
         keys.destroyWrappingKeys(replaced);
         console.line("destroyed " + description);
-        console.line("next: put wrapping.key and later.key in place of all their copies, and restart your service");
+        console.line("next: replace all copies of wrapping.key and later.key with the updated files, and"
+                + " restart your service");
         return ExitCode.OK;
     }
 
@@ -92,8 +95,9 @@ final class DestroyReplacedCommand extends ServiceCommand {
     private List<PublicKey> findReplaced(Epoch latest, List<PublicKey> localKeys, Path directory) {
         PublicKey current = wrappingKey(latest)
                 .filter(localKeys::contains)
-                .orElseThrow(() -> CommandFailure.usage("%s has not the keys with which %s is a member now"
-                        .formatted(directory, caller.organization())));
+                .orElseThrow(
+                        () -> CommandFailure.usage("the directory %s does not contain the current member keys of %s"
+                                .formatted(directory, caller.organization())));
         return latest.all().stream()
                 .flatMap(epoch -> wrappingKey(epoch).stream())
                 .filter(key -> !key.equals(current) && localKeys.contains(key))
@@ -110,12 +114,12 @@ final class DestroyReplacedCommand extends ServiceCommand {
     private void requireUnneeded(JsonObject status, Epoch latest) {
         String self = caller.organization().value();
         if (!self.equals(status.getString("organization"))) {
-            throw CommandFailure.usage("%s is not the service of %s".formatted(caller.service(), self));
+            throw CommandFailure.usage("the service at %s does not belong to %s".formatted(caller.service(), self));
         }
         if (StatusFormatter.objects(status.getJsonArray("lanes")).stream()
                 .anyMatch(lane -> lane.getLong("version") != latest.version())) {
-            throw CommandFailure.no(
-                    "not all lanes are at version %d: try again when they are".formatted(latest.version()));
+            throw CommandFailure.no("some lanes have not reached consortium version %d yet; try again when they have"
+                    .formatted(latest.version()));
         }
         long since = StatusFormatter.objects(status.getJsonArray("members")).stream()
                 .filter(member -> self.equals(member.getString("id")))
@@ -125,7 +129,7 @@ final class DestroyReplacedCommand extends ServiceCommand {
         if (StatusFormatter.objects(status.getJsonArray("waiting")).stream()
                 .anyMatch(each -> each.getLong("since") <= since)) {
             throw CommandFailure.no(
-                    "changes that were made under the old keys are not decided: 'countersign status' shows them");
+                    "changes made with the old keys are still pending; run 'countersign status' to see them");
         }
     }
 }

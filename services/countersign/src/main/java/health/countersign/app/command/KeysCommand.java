@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** {@code countersign keys}: creates and destroys an organization's keys. */
 @Command(
         name = "keys",
-        description = "Creates the keys of an organization, and destroys replaced ones.",
+        description = "Creates an organization's keys and destroys replaced keys.",
         footer = {
             "  countersign keys generate --out keys --offline /media/stick/keys",
             "  countersign keys destroy-replaced --dir data"
@@ -31,9 +31,9 @@ public final class KeysCommand extends CommandGroup {
             name = "generate",
             description = {
                 "Creates the four keys of an organization.",
-                "They are for approval, seal, recovery (Ed25519) and wrapping (X25519). Each gets its own "
-                        + "file that only its owner can read. The public keys are printed as the consortium document "
-                        + "needs them. Existing keys are never overwritten."
+                "Generates approval, seal and recovery keys (Ed25519) and a wrapping key (X25519). Each"
+                        + " key is written to its own file, readable only by its owner. The public keys are"
+                        + " printed in the format of the consortium document. Existing keys are never overwritten."
             },
             footer = "  countersign keys generate --out keys --offline /media/stick/keys",
             exitCodeList = {
@@ -53,8 +53,7 @@ public final class KeysCommand extends CommandGroup {
                 names = "--offline",
                 paramLabel = "DIR",
                 required = true,
-                description =
-                        "Directory for the recovery key. Take it offline: it is only needed if other keys are lost.")
+                description = "Directory for the recovery key. Store it offline: the services do not need it.")
         private Path offline;
 
         @Override
@@ -65,7 +64,7 @@ public final class KeysCommand extends CommandGroup {
             } catch (FileAlreadyExistsException there) {
                 throw CommandFailure.usage("a key already exists: " + there.getFile(), there);
             } catch (IOException unwritable) {
-                throw CommandFailure.unreachable("the keys cannot be written: " + unwritable.getMessage(), unwritable);
+                throw CommandFailure.unreachable("cannot write the keys: " + unwritable.getMessage(), unwritable);
             }
             console.line(CanonicalJson.text(keys.tree()));
             return ExitCode.OK;

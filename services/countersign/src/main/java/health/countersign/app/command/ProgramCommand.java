@@ -11,24 +11,24 @@ import picocli.CommandLine.Option;
 @Command(
         description = {
             "Runs one program until it is stopped.",
-            "Settings come from a YAML or JSON file. Environment variables override them: "
-                    + "COUNTERSIGN_HTTP_PORT overrides 'http: {port: 8081}'. Missing, malformed and unknown "
-                    + "settings are all reported at the start.",
-            "Health and metrics are on the management port (9400) at /livez, /readyz and /metrics. On "
-                    + "SIGTERM or Ctrl-C the program finishes its work and stops."
+            "Settings come from a YAML or JSON file. Environment variables override them: for example,"
+                    + " COUNTERSIGN_HTTP_PORT overrides 'http: {port: 8081}'."
+                    + " All missing, malformed and unknown settings are reported at startup.",
+            "Health checks and metrics are served on the management port (9400) at /livez, /readyz and"
+                    + " /metrics. On SIGTERM or Ctrl-C, the program finishes its current work and stops."
         },
         exitCodeList = {
             "0:Stopped as requested.",
             "1:Failed to start or to shut down cleanly.",
             "2:Invalid usage or invalid settings.",
-            "3:Error of the JVM, such as out of memory."
+            "3:Fatal JVM error, such as out of memory."
         })
 public abstract class ProgramCommand implements Callable<Integer> {
     @Option(
             names = "--settings",
             paramLabel = "FILE",
-            description = "Settings file. Default: the file that COUNTERSIGN_SETTINGS names, or environment variables "
-                    + "alone.")
+            description = "Settings file. Default: the file named by COUNTERSIGN_SETTINGS or, if that is not"
+                    + " set, environment variables only.")
     private Path settings;
 
     /** Starts the selected program, which runs until the process receives a stop signal. */

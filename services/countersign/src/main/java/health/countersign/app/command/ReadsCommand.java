@@ -6,16 +6,16 @@ import picocli.CommandLine.Command;
 /** {@code countersign reads}: verifies and searches the access audit log. */
 @Command(
         name = "reads",
-        description = "Checks and searches an organization's record of who read what of which patient.",
+        description = "Verifies and searches an organization's access audit log.",
         footer = {
             "  countersign reads verify organizations/hospital-a/medical.yaml",
             "  countersign reads unclaimed --as hospital-a"
         },
         exitCodeList = {
             "0:Success.",
-            "1:The record is not complete.",
+            "1:The audit log is incomplete or was modified.",
             "2:Invalid usage.",
-            "3:Cannot read the record, or reach the service."
+            "3:Cannot read the audit log or reach the service."
         },
         subcommands = {VerifyReadsCommand.class, UnclaimedReadsCommand.class})
 public final class ReadsCommand extends CommandGroup {}

@@ -14,7 +14,8 @@ import picocli.CommandLine.ScopeType;
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         versionProvider = Version.class,
-        description = "Keeps one medical record per patient for organizations that need not trust each other.",
+        description = "Maintains one shared medical record per patient for organizations that do not have to"
+                + " trust each other.",
         synopsisSubcommandLabel = "COMMAND",
         sortOptions = false,
         headerHeading = "%n",
@@ -25,18 +26,15 @@ import picocli.CommandLine.ScopeType;
         footerHeading = "%nExamples%n",
         exitCodeListHeading = "%nExit codes%n",
         exitCodeList = {
-            "0:Success, and the answer is yes.",
-            "1:The answer is no: not verified, or refused.",
+            "0:Success.",
+            "1:Negative result: verification failed, or the request was refused.",
             "2:Invalid usage.",
             "3:Failed to start, or cannot reach a service or the ledger.",
-            "4:No decision within the given time.",
-            "70:Internal error of this program."
+            "4:Timed out waiting for a decision.",
+            "70:Internal error."
         })
 public abstract class RootCommand extends CommandGroup {
-    @Option(
-            names = "--verbose",
-            scope = ScopeType.INHERIT,
-            description = "Show causes of errors and the program's log lines.")
+    @Option(names = "--verbose", scope = ScopeType.INHERIT, description = "Show log output and the causes of errors.")
     private boolean verbose;
 
     /** Returns whether to print the causes of errors and log lines. */

@@ -13,16 +13,17 @@ import picocli.CommandLine.Option;
 /** {@code countersign status}: shows unresponsive organizations, pending changes and certificate expiry dates. */
 @Command(
         name = "status",
-        description = "Shows who is silent, what waits for whom, and when certificates end.",
+        description = "Shows unresponsive organizations, pending changes and certificate expiration dates.",
         footer = {"  countersign status --dir data", "  countersign status --as clinic --json"},
         exitCodeList = {
             "0:Nothing needs attention.",
-            "1:An organization is silent, a certificate ends within 30 days, or the service refused.",
+            "1:An organization is unresponsive, a certificate expires within 30 days, or the service"
+                    + " rejected the request.",
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })
 public final class StatusCommand extends ServiceCommand {
-    @Option(names = "--json", description = "Print the service's response.")
+    @Option(names = "--json", description = "Print the service's response as JSON.")
     private boolean json;
 
     @Override
@@ -32,8 +33,8 @@ public final class StatusCommand extends ServiceCommand {
         if (json) {
             console.line(PrettyJson.of(status.body().getBytes()));
         } else {
-            console.line(
-                    "Organizations, as %s hears them".formatted(status.json().getString("organization")));
+            console.line("Activity of organizations, as seen by %s"
+                    .formatted(status.json().getString("organization")));
             formatter.activity().forEach(console::line);
             console.line("Waiting");
             formatter.waiting().forEach(console::line);

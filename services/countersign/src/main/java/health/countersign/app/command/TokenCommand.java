@@ -19,10 +19,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "token",
         description = {
-            "Prints a token for calling services as an organization, valid for ten minutes.",
-            "It is valid at that organization's own programs or, with --at, at another organization's "
-                    + "service. Anyone who can read the consortium's directory can create tokens. For a "
-                    + "consortium on several machines, use an OIDC provider."
+            "Prints an access token for an organization, valid for ten minutes.",
+            "The token is accepted by the organization's own programs or, with --at, by another"
+                    + " organization's service. Anyone who can read the consortium directory can create tokens."
+                    + " For a consortium on several machines, use an OIDC provider."
         },
         footer = {
             "  countersign token hospital-a",
@@ -30,19 +30,22 @@ import picocli.CommandLine.Parameters;
             "      http://127.0.0.1:8082/v1/cards",
             "  countersign token billing-office --at hospital-a"
         },
-        exitCodeList = {"0:The token was printed.", "2:Invalid usage.", "3:No consortium was started in the directory."
+        exitCodeList = {
+            "0:The token was printed.",
+            "2:Invalid usage.",
+            "3:No consortium has been started in the directory."
         })
 public final class TokenCommand extends ConsoleCommand {
     @Mixin
     private DirectoryOption directory;
 
-    @Parameters(paramLabel = "ORGANIZATION", description = "Organization to speak for, such as hospital-a.")
+    @Parameters(paramLabel = "ORGANIZATION", description = "Organization to act as, such as hospital-a.")
     private String organization;
 
     @Option(
             names = "--at",
             paramLabel = "ORGANIZATION",
-            description = "Organization whose service the token is for. Default: the same organization.")
+            description = "Organization whose service will accept the token. Default: the calling organization.")
     private String service;
 
     @Option(
@@ -58,7 +61,10 @@ public final class TokenCommand extends ConsoleCommand {
             description = "Scope of the token. May be repeated. Default: all scopes.")
     private Set<String> scopes = new TreeSet<>(LocalScopes.ALL);
 
-    @Option(names = "--patient", paramLabel = "ID", description = "Let this Patient read her record and give consent.")
+    @Option(
+            names = "--patient",
+            paramLabel = "ID",
+            description = "Issue a patient token that lets this Patient read their own record and give consent.")
     private String patient;
 
     @Override

@@ -14,12 +14,12 @@ import picocli.CommandLine.Command;
  */
 @Command(
         name = "unclaimed",
-        description = "Lists citations that other organizations got for a claim, and that no claim followed "
-                + "within 30 days.",
+        description = "Lists citations that other organizations obtained for a claim without submitting the"
+                + " claim within 30 days.",
         footer = "  countersign reads unclaimed --as hospital-a",
         exitCodeList = {
             "0:The citations were listed.",
-            "1:The service refused.",
+            "1:The service rejected the request.",
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })

@@ -35,12 +35,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "verify",
         description = {
-            "Verifies every lane from the ledger's API and the consortium file alone.",
-            "It checks the genesis, chain and signatures of each lane, and the author, approvals, policy and "
-                    + "base versions of each change. It asks no service and needs no key.",
-            "With --pack it verifies what 'export' wrote, including contents, without network access. For "
-                    + "each change of the pack's cards it prints who approved or refused it, when, and whether its "
-                    + "content is there."
+            "Verifies every lane using only the ledger API and the consortium file.",
+            "Checks the genesis, chain and signatures of each lane, and the author, approvals, policy"
+                    + " and base versions of each change. The command does not contact any member's service and"
+                    + " needs no key.",
+            "With --pack, it verifies a pack created by 'export', including its contents, without"
+                    + " network access. For each change to the pack's cards, it prints who approved or refused the"
+                    + " change, when, and whether the pack includes its content."
         },
         footer = {
             "  countersign verify",
@@ -49,9 +50,9 @@ import picocli.CommandLine.Option;
             "  countersign verify --pack cards.zip --card 6f1c2f0e-…"
         },
         exitCodeList = {
-            "0:Every transaction, every change and every content is valid.",
-            "1:Something is invalid. The output says what.",
-            "2:Invalid usage, a consortium file that not all members signed, or a file that is not a pack.",
+            "0:All transactions, changes and contents are valid.",
+            "1:Verification failed. The output lists the problems.",
+            "2:Invalid usage, the consortium file is not signed by all members, or the file is not a pack.",
             "3:Cannot reach the ledger."
         })
 public final class VerifyCommand extends ConsoleCommand {
@@ -64,23 +65,24 @@ public final class VerifyCommand extends ConsoleCommand {
     @Option(
             names = "--pack",
             paramLabel = "FILE",
-            description = "Verify this pack. It must belong to the consortium of --consortium, if given.")
+            description = "Pack to verify. If --consortium is given, the pack must belong to that consortium.")
     private Path pack;
 
     @Option(
             names = "--card",
             paramLabel = "ID",
-            description = "Judge only this card of the pack: what is wrong with others does not count.")
+            description = "Verify only this card in the pack, and ignore problems with other cards.")
     private String card;
 
-    @Option(names = "--json", description = "Print the verdict as one line of JSON.")
+    @Option(names = "--json", description = "Print the result as one line of JSON.")
     private boolean json;
 
     @Override
     protected int run(Console console) {
         Ed25519 ed25519 = Ed25519.preferred();
         if (pack == null && card != null) {
-            throw CommandFailure.usage("--card needs a --pack with this card: see 'countersign export'");
+            throw CommandFailure.usage(
+                    "--card requires --pack with a pack that contains the card; see 'countersign export'");
         }
         if (pack == null) {
             LedgerReport report = verifyLedger(console, ed25519);
@@ -114,7 +116,7 @@ public final class VerifyCommand extends ConsoleCommand {
             });
         } catch (LedgerException unreachable) {
             throw CommandFailure.unreachable(
-                    "the ledger at %s cannot be read: %s".formatted(api, unreachable.getMessage()), unreachable);
+                    "cannot read the ledger at %s: %s".formatted(api, unreachable.getMessage()), unreachable);
         }
     }
 
@@ -125,13 +127,13 @@ public final class VerifyCommand extends ConsoleCommand {
         try (Pack opened = Pack.open(pack);
                 ProgressReporter progress = console.progress("transactions verified", 0)) {
             if (!opened.cards().containsAll(only.stream().toList())) {
-                throw CommandFailure.usage("%s has no card %s".formatted(pack, card));
+                throw CommandFailure.usage("the pack %s does not contain card %s".formatted(pack, card));
             }
             return new PackVerifier(opened, ed25519, only).run(trusted, progress::step);
         } catch (MalformedPackException malformed) {
             throw CommandFailure.usage("%s is not a pack: %s".formatted(pack, malformed.getMessage()), malformed);
         } catch (IOException unreadable) {
-            throw CommandFailure.usage("%s cannot be read".formatted(pack), unreadable);
+            throw CommandFailure.usage("cannot read the pack %s".formatted(pack), unreadable);
         }
     }
 

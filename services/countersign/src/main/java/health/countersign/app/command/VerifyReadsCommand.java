@@ -26,10 +26,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         description = {
-            "Checks that no row of a record of reads was changed or removed.",
-            "Each row has a hash over the row before it. No service is asked. Keep the last hash that the "
-                    + "command prints: with --contains, a later check also detects whether the last rows were "
-                    + "removed, or all of them rewritten."
+            "Verifies that no row of an access audit log was changed or removed.",
+            "Each row has a hash that covers the previous row. The command does not contact any service."
+                    + " Save the last hash that it prints: if you pass that hash to a later check with --contains,"
+                    + " the check also detects whether the last rows were removed or the whole log was rewritten."
         },
         footer = {
             "  countersign reads verify organizations/hospital-a/medical.yaml",
@@ -39,19 +39,22 @@ import picocli.CommandLine.Parameters;
             "0:No row was changed or removed.",
             "1:A row was changed or removed, or no row has the given hash.",
             "2:Invalid usage.",
-            "3:Cannot read the record."
+            "3:Cannot read the audit log."
         })
 public final class VerifyReadsCommand extends ConsoleCommand {
     private static final byte[] SQLITE_MAGIC = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
 
     @Parameters(
             paramLabel = "FILE",
-            description =
-                    "Settings file of an organization's service, or the record itself: reads-of-view.db of such a "
-                            + "service, or reads-of-streams.jsonl of a notification service.")
+            description = "Settings file of an organization's service, or the audit log itself:"
+                    + " reads-of-view.db for an organization's service, or reads-of-streams.jsonl for a"
+                    + " notification service.")
     private Path file;
 
-    @Option(names = "--contains", paramLabel = "HASH", description = "Hash of a row, as an earlier check printed it.")
+    @Option(
+            names = "--contains",
+            paramLabel = "HASH",
+            description = "Row hash printed by an earlier check. The audit log must still contain it.")
     private String noted;
 
     @Override
@@ -67,7 +70,7 @@ public final class VerifyReadsCommand extends ConsoleCommand {
             return ExitCode.NO;
         }
         String redacted =
-                verdict.redacted() == 0 ? "" : " except %,d that erasures redacted".formatted(verdict.redacted());
+                verdict.redacted() == 0 ? "" : " except %,d redacted by erasures".formatted(verdict.redacted());
         console.line("%,d rows, none changed or removed%s; the last one has the hash %s"
                 .formatted(end.length(), redacted, end.length() == 0 ? "(none)" : end.head()));
         return ExitCode.OK;
@@ -87,9 +90,9 @@ public final class VerifyReadsCommand extends ConsoleCommand {
                             hash);
 
         } catch (IOException unreadable) {
-            throw CommandFailure.usage("%s cannot be read".formatted(file), unreadable);
+            throw CommandFailure.usage("cannot read the file %s".formatted(file), unreadable);
         } catch (StoreException unreadable) {
-            throw CommandFailure.unreachable("the record cannot be read: " + unreadable.getMessage(), unreadable);
+            throw CommandFailure.unreachable("cannot read the audit log: " + unreadable.getMessage(), unreadable);
         }
     }
 

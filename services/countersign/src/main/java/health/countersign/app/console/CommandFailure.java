@@ -71,7 +71,7 @@ public final class CommandFailure extends RuntimeException {
         if (verbose) {
             reported.printStackTrace(line.getErr());
         } else if (reported.exitCode == ExitCode.INTERNAL_ERROR) {
-            line.getErr().println("countersign: run it again with --verbose to see the cause");
+            line.getErr().println("countersign: run the command again with --verbose to see the stack trace");
         }
         line.getErr().flush();
         return reported.exitCode;

@@ -32,7 +32,7 @@ public final class LogFile {
         try {
             Files.createDirectories(file.getParent());
         } catch (IOException unwritable) {
-            throw CommandFailure.unreachable("cannot write " + file, unwritable);
+            throw CommandFailure.unreachable("cannot write the log file " + file, unwritable);
         }
         FileAppender<ILoggingEvent> appender = new FileAppender<>();
         appender.setFile(file.toString());

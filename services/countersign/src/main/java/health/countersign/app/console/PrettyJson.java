@@ -32,7 +32,7 @@ public final class PrettyJson {
                 }
             }
         } catch (IOException malformed) {
-            throw new UncheckedIOException("the answer of a service is JSON", malformed);
+            throw new UncheckedIOException("the service's response is not valid JSON", malformed);
         }
         return pretty.toString();
     }

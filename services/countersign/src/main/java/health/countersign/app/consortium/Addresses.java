@@ -65,7 +65,8 @@ public record Addresses(
             fields.end();
             return addresses;
         } catch (MalformedException | MalformedJsonException damaged) {
-            throw new IOException("the addresses in " + file + " are damaged: start the consortium again", damaged);
+            throw new IOException(
+                    "the address file " + file + " is corrupt; restart the consortium to recreate it", damaged);
         }
     }
 

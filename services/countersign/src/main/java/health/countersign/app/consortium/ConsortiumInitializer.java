@@ -26,7 +26,7 @@ public record ConsortiumInitializer(ConsortiumFiles files, Ed25519 ed25519) {
      */
     public Consortium loadOrCreate(Agreement agreement) throws IOException {
         if (new FounderDirectory(files.directory(), ed25519).findOwnMember().isPresent()) {
-            throw CommandFailure.usage("%s has the keys of one organization alone: its settings are written by '%s'"
+            throw CommandFailure.usage("%s contains the keys of only one organization; generate its settings with '%s'"
                     .formatted(files.directory(), ShellCommand.of("consortium", "finish", files.directory())));
         }
         Consortium consortium =
@@ -48,7 +48,8 @@ public record ConsortiumInitializer(ConsortiumFiles files, Ed25519 ed25519) {
             return founding().bindToChain(consortium, chain);
         }
         if (!consortium.chain().get().equals(chain)) {
-            throw CommandFailure.usage("the consortium has agreed on a different chain or different validators");
+            throw CommandFailure.usage(
+                    "the consortium has already agreed on a different ledger chain or different ledger validators");
         }
         return consortium;
     }
@@ -72,7 +73,7 @@ public record ConsortiumInitializer(ConsortiumFiles files, Ed25519 ed25519) {
             Files.move(staged.consortium(), files.consortium());
             return founded;
         } catch (IllegalArgumentException unusable) {
-            throw CommandFailure.usage("the agreement is invalid: " + unusable.getMessage());
+            throw CommandFailure.usage("the consortium agreement is invalid: " + unusable.getMessage());
         } finally {
             PathUtils.deleteDirectory(stagingDir);
         }
@@ -90,11 +91,13 @@ public record ConsortiumInitializer(ConsortiumFiles files, Ed25519 ed25519) {
             return;
         }
         String remedy = files.copyOfConsortium()
-                .map(copy -> "copy it back from " + copy)
-                .orElse("put it back if there is a consortium, or move these away if there is none");
-        throw CommandFailure.usage("%s has no consortium.json, but it has %s, which are not replaced: %s, or choose"
-                        .formatted(files.directory(), String.join(", ", existing), remedy)
-                + " another directory");
+                .map(copy -> "restore consortium.json from " + copy)
+                .orElse("restore consortium.json if the consortium exists, move these files elsewhere if"
+                        + " it does not");
+        throw CommandFailure.usage(
+                "%s has no consortium.json but contains %s, which will not be overwritten; %s, or choose"
+                                .formatted(files.directory(), String.join(", ", existing), remedy)
+                        + " another directory");
     }
 
     /**
@@ -108,8 +111,9 @@ public record ConsortiumInitializer(ConsortiumFiles files, Ed25519 ed25519) {
                 .map(Path::toString)
                 .toList();
         if (!missing.isEmpty()) {
-            throw CommandFailure.usage("the consortium in %s is there, but not all of its keys: put back %s"
-                    .formatted(files.directory(), String.join(", ", missing)));
+            throw CommandFailure.usage(
+                    "key files are missing from the consortium directory %s; restore them from a backup: %s"
+                            .formatted(files.directory(), String.join(", ", missing)));
         }
     }
 

@@ -49,7 +49,7 @@ public record GatewayFolder(ConsortiumFiles files, OrganizationId organization) 
                 .map(folder()::resolve)
                 .filter(Files::exists)
                 .findFirst()
-                .orElseThrow(() -> CommandFailure.usage("there are no settings of a service in " + folder()));
+                .orElseThrow(() -> CommandFailure.usage("no service settings file found in " + folder()));
         ObjectNode service = (ObjectNode) YAML.readTree(file.toFile());
         ObjectNode issuers = service.withObject("/auth/issuers");
         String issuer = organization + "-gateway";

@@ -38,11 +38,12 @@ public record GenesisWriter(Vertx vertx, Ledger ledger) {
             new GenesisWriter(vertx, ledger).open(genesis).await(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException timedOut) {
             throw CommandFailure.unreachable(
-                    "the ledger does not have all lanes after %d s; try again".formatted(timeout.toSeconds()),
+                    "timed out after %d s waiting for the ledger to open all lanes; try again"
+                            .formatted(timeout.toSeconds()),
                     timedOut);
         } catch (LedgerException failed) {
             throw CommandFailure.unreachable(
-                    "the lanes cannot be opened at %s: %s"
+                    "cannot open the lanes on the ledger at %s: %s"
                             .formatted(
                                     nodes.stream()
                                             .map(node -> node.api().toString())

@@ -44,7 +44,8 @@ public record InfrastructureEndpoints(
      */
     public InfrastructureEndpoints onPostgres(String server) {
         if (!server.matches("jdbc:postgresql://[^/]*")) {
-            throw new IllegalArgumentException("the server must be jdbc:postgresql://HOST:PORT, without a database");
+            throw new IllegalArgumentException(
+                    "the PostgreSQL URL must have the form jdbc:postgresql://HOST:PORT, without a database name");
         }
         return new InfrastructureEndpoints(
                 brokers,

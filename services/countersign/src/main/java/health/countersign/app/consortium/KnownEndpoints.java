@@ -59,9 +59,9 @@ public final class KnownEndpoints {
         }
         return Optional.ofNullable(Addresses.read(files.addresses()).services().get(member))
                 .map(URI::toString)
-                .orElseThrow(() -> CommandFailure.usage(
-                        "no file in %s has the address of %s: set auth.outbound.services.%s in your service's settings"
-                                .formatted(files.directory(), member, member)));
+                .orElseThrow(() -> CommandFailure.usage(("no file in %s contains the address of %s;"
+                                + " set auth.outbound.services.%s in your service's settings")
+                        .formatted(files.directory(), member, member)));
     }
 
     private String keys(OrganizationId member) throws IOException {

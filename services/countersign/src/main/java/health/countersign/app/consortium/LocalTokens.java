@@ -30,7 +30,7 @@ public final class LocalTokens {
     public static LocalTokens of(ConsortiumFiles files) {
         if (!Files.exists(files.issuerKey())) {
             throw CommandFailure.unreachable(
-                    "there is no token issuer in %s: start the consortium there first, or use --token"
+                    "no token issuer found in %s; start the consortium there first, or use --token"
                             .formatted(files.directory()),
                     null);
         }

@@ -56,7 +56,8 @@ public record ProgramPorts(
     public ProgramPorts servicesAt(String address) {
         if (!address.matches("https?://\\S+") || !address.contains("{organization}")) {
             throw new IllegalArgumentException(
-                    "the address of services must begin with http:// or https:// and hold {organization}: " + address);
+                    "the service URL template must start with http:// or https:// and contain" + " {organization}: "
+                            + address);
         }
         URI.create(address.replace("{organization}", "a"));
         return new ProgramPorts(

@@ -52,7 +52,7 @@ public record SettingsFile(Path file, JsonNode tree) {
         try {
             return new SettingsFile(file, YAML.readTree(file.toFile()));
         } catch (IOException unreadable) {
-            throw CommandFailure.usage(file + " cannot be read as YAML", unreadable);
+            throw CommandFailure.usage("cannot read the settings file " + file + " as YAML", unreadable);
         }
     }
 

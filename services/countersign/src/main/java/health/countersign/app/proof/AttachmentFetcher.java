@@ -32,7 +32,7 @@ public final class AttachmentFetcher {
                 .header("authorization", "Bearer " + token.get())
                 .timeout(TIMEOUT)
                 .build();
-        String errorPrefix = "Binary/%s cannot be fetched: ".formatted(attachment.file());
+        String errorPrefix = "cannot download Binary/%s: ".formatted(attachment.file());
         try {
             int status = HttpClient.newHttpClient()
                     .send(request, BodyHandlers.ofFile(file))

@@ -84,7 +84,8 @@ public record ContentFetcher(RestClient api) {
                     .formatted(card, change, entry, ALL_FIELDS)));
             citation.opened().forEach(leaf -> leaves.add(new DisclosedContent.Leaf(leaf.random(), leaf.value())));
             if (!citation.change().equals(change) || citation.leaves() != entries * Citation.LEAVES_PER_ENTRY) {
-                throw new MalformedException("/opened", "the service opened other leaves than requested");
+                throw new MalformedException(
+                        "/opened", "the citation from the service does not match the requested change or leaf count");
             }
         }
         return new DisclosedContent(change, leaves);
@@ -94,7 +95,7 @@ public record ContentFetcher(RestClient api) {
         try {
             return Citation.of(StrictJson.read(response.body().getBytes(), JsonLimits.ofBytes(1 << 26)));
         } catch (MalformedJsonException | IllegalArgumentException malformed) {
-            throw new MalformedException("", "the response is not a citation");
+            throw new MalformedException("", "the response is not a valid citation");
         }
     }
 

@@ -26,7 +26,8 @@ public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
     public DisclosedContent {
         leaves = List.copyOf(leaves);
         if (leaves.isEmpty() || leaves.size() > MAX_LEAVES || leaves.size() % Citation.LEAVES_PER_ENTRY != 0) {
-            throw new IllegalArgumentException("a content has whole entries");
+            throw new IllegalArgumentException(
+                    "content must have 7 leaves per entry, and from 7 to 70,000 leaves in total");
         }
     }
 
@@ -34,14 +35,14 @@ public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
     public record Leaf(Bytes random, Bytes value) {
         public Leaf {
             if (random.length() != SALT_BYTES) {
-                throw new IllegalArgumentException("a leaf has 32 random bytes");
+                throw new IllegalArgumentException("a leaf's random salt must be 32 bytes long");
             }
         }
 
         private static Leaf of(Object tree) {
             List<?> pair = (List<?>) tree;
             if (pair.size() != 2) {
-                throw new IllegalArgumentException("a leaf is a pair");
+                throw new IllegalArgumentException("a leaf must be a pair of a salt and a value");
             }
             return new Leaf(Bytes.ofBase64((String) pair.get(0)), Bytes.ofBase64((String) pair.get(1)));
         }

@@ -49,7 +49,7 @@ public final class Pack implements AutoCloseable {
         try {
             zip = new ZipFile(file.toFile());
         } catch (ZipException notAZip) {
-            throw new MalformedPackException("it is not a complete zip file");
+            throw new MalformedPackException("it is not a ZIP file, or it is truncated");
         }
         Pack pack = new Pack(zip);
         try {
@@ -64,16 +64,17 @@ public final class Pack implements AutoCloseable {
 
     private void checkEntries() {
         if (zip.size() > PackFormat.MAX_FILES) {
-            throw new MalformedPackException("it has more files than " + PackFormat.MAX_FILES);
+            throw new MalformedPackException("it exceeds the limit of " + PackFormat.MAX_FILES + " files");
         }
         long bytes = 0;
         for (ZipEntry entry : Collections.list(zip.entries())) {
             if (!names.add(entry.getName()) || entry.getSize() < 0) {
-                throw new MalformedPackException("it has a file twice, or one of unknown size");
+                throw new MalformedPackException("it contains a duplicate file name or a file of unknown size");
             }
             bytes += entry.getSize();
             if (bytes < 0 || bytes > PackFormat.MAX_BYTES) {
-                throw new MalformedPackException("it has more bytes than " + PackFormat.MAX_BYTES);
+                throw new MalformedPackException(
+                        "its uncompressed size exceeds the limit of " + PackFormat.MAX_BYTES + " bytes");
             }
             registerEntry(entry.getName());
         }
@@ -84,10 +85,11 @@ public final class Pack implements AutoCloseable {
                         .toList())
                 && count(PackFormat.PROOFS) == (hasProofs() ? lanes() : 0);
         if (!proven) {
-            throw new MalformedPackException("it has proofs of some lanes only, or no blocks");
+            throw new MalformedPackException(
+                    "its ledger proofs are incomplete; expected a blocks file and proofs for every lane, or neither");
         }
         if (!complete) {
-            throw new MalformedPackException("pack.json, consortium.json or the file of a lane is missing");
+            throw new MalformedPackException("pack.json, consortium.json or a lane file is missing");
         }
     }
 
@@ -105,7 +107,7 @@ public final class Pack implements AutoCloseable {
                 && !name.equals(PackFormat.BLOCKS)
                 && !PackFormat.PROOFS.matcher(name).matches()
                 && !PackFormat.LANE.matcher(name).matches()) {
-            throw new MalformedPackException("it has a file that does not belong there");
+            throw new MalformedPackException("it contains a file that is not part of the pack format");
         }
     }
 
@@ -114,7 +116,8 @@ public final class Pack implements AutoCloseable {
         byte[] expected =
                 CanonicalJson.bytes(PackFormat.description(lanes(), cards, hasProofs(), !attachments.isEmpty()));
         if (!Arrays.equals(document(PackFormat.DESCRIPTION), expected)) {
-            throw new MalformedPackException("pack.json does not match the files in it, or has another version");
+            throw new MalformedPackException(
+                    "pack.json does not match the files in the archive, or has an unsupported format version");
         }
     }
 
@@ -185,7 +188,7 @@ public final class Pack implements AutoCloseable {
         try (InputStream in = stream(name)) {
             byte[] bytes = in.readNBytes(PackFormat.MAX_DOCUMENT_LENGTH + 1);
             if (bytes.length > PackFormat.MAX_DOCUMENT_LENGTH) {
-                throw new MalformedPackException(name + " is too long");
+                throw new MalformedPackException(name + " exceeds the size limit");
             }
             return bytes;
         }

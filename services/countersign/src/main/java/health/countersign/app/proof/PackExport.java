@@ -88,7 +88,9 @@ public final class PackExport {
                 TransactionProof proof = committed
                         .proof(tx)
                         .orElseThrow(() -> new LedgerUnavailable(
-                                "Tendermint's block %d lacks what the ledger's API has in it".formatted(block.height()),
+                                ("Tendermint block %d is missing a transaction that the ledger API lists"
+                                                + " in that block")
+                                        .formatted(block.height()),
                                 null));
                 pack.add(lanes.indexOf(tx.assetId()), proof);
             }

@@ -31,7 +31,8 @@ final class PackLines implements AutoCloseable {
                 return Optional.empty();
             }
             if (read < 0 || line.size() == maxLength) {
-                throw new MalformedPackException(name + " has a line " + (read < 0 ? "without end" : "too long"));
+                throw new MalformedPackException(name + " has a line "
+                        + (read < 0 ? "that does not end with a line feed" : "that exceeds the length limit"));
             }
             line.write(read);
         }

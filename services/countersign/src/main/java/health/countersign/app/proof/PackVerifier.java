@@ -43,10 +43,11 @@ public record PackVerifier(Pack pack, SignatureVerifier signatures, Optional<Car
             return failedReport(ConsortiumVerdict.Violation.FOREIGN);
         }
         if (pack.lanes() > consortium.lanes().size()) {
-            throw new MalformedPackException("it has more lanes than its consortium");
+            throw new MalformedPackException("it contains more lanes than its consortium file defines");
         }
         if (pack.hasProofs() && consortium.chain().isEmpty()) {
-            throw new MalformedPackException("it has proofs, but its consortium file names no chain");
+            throw new MalformedPackException(
+                    "it contains ledger proofs, but its consortium file does not specify a ledger chain");
         }
         return verify(consortium, consortiumVerdict(consortium, trusted.isPresent()), onVerified);
     }

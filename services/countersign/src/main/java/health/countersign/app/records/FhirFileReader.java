@@ -22,7 +22,7 @@ import org.apache.commons.io.function.IOSupplier;
  */
 public final class FhirFileReader {
     /** The extensions of the files that are read from a folder, worded for use in messages. */
-    public static final String EXTENSIONS = ".json, .ndjson, .jsonl or .xml, also with .gz";
+    public static final String EXTENSIONS = ".json, .ndjson, .jsonl or .xml (optionally followed by .gz)";
 
     private static final Pattern FHIR_FILE =
             Pattern.compile(".*\\.(json|ndjson|jsonl|xml)(\\.gz)?", Pattern.CASE_INSENSITIVE);
@@ -96,7 +96,8 @@ public final class FhirFileReader {
             if (!hidden && FHIR_FILE.matcher(name).matches()) {
                 add(name, () -> Files.newInputStream(file));
             } else {
-                ignored.add(name + ": " + (hidden ? "it is hidden" : "its name does not end in " + EXTENSIONS));
+                ignored.add(
+                        name + ": " + (hidden ? "hidden files are skipped" : "its name does not end in " + EXTENSIONS));
             }
         }
     }

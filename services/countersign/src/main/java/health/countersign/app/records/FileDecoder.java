@@ -52,7 +52,8 @@ final class FileDecoder {
     private static byte[] readLimited(InputStream file) throws IOException {
         byte[] raw = file.readNBytes(MAX_BYTES + 1);
         if (raw.length > MAX_BYTES) {
-            throw new UndecodableFileException("the file has more than 256 MB of text; split it");
+            throw new UndecodableFileException(
+                    "the file exceeds the limit of 256 MB of uncompressed text; split it into smaller files");
         }
         return raw;
     }
@@ -84,7 +85,9 @@ final class FileDecoder {
             CharSequence plain = hasBom ? text.subSequence(1, text.length()) : text;
             return plain.toString().getBytes(StandardCharsets.UTF_8);
         } catch (CharacterCodingException damaged) {
-            throw new UndecodableFileException("the file begins as %s, but the rest of it is not".formatted(charset));
+            throw new UndecodableFileException(
+                    "the file starts in the %s encoding, but contains bytes that are invalid in that encoding"
+                            .formatted(charset));
         }
     }
 
@@ -111,8 +114,8 @@ final class FileDecoder {
             if (raw[i] < 0 && (run > MAX_NON_ASCII_RUN || !isUnambiguous(raw[i]))) {
                 ReadFailure location = new LineCounter(raw).failure("", i, "");
                 throw new UndecodableFileException(
-                        ("line %d, column %d: the file is not in UTF-8, and this character is"
-                                        + " ambiguous; save the file as UTF-8")
+                        ("line %d, column %d: the file is not UTF-8, and the encoding of this"
+                                        + " character is ambiguous; save the file as UTF-8")
                                 .formatted(location.line(), location.column()));
             }
         }

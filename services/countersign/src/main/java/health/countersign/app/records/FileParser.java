@@ -153,7 +153,7 @@ final class FileParser {
                     parseEntry(parser, offset);
                 } else {
                     parser.skipChildren();
-                    add(new JsonSyntaxError(begin, "not an entry of a bundle"));
+                    add(new JsonSyntaxError(begin, "invalid Bundle entry: expected a JSON object"));
                     position++;
                 }
             }

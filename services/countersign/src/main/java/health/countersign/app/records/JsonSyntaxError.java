@@ -54,15 +54,16 @@ record JsonSyntaxError(int offset, String cause) {
     private static String cause(byte[] text, int at, JsonProcessingException error) {
         String message = error.getOriginalMessage();
         if (error instanceof JsonEOFException) {
-            return "the file ends in the middle of its JSON; it is incomplete";
+            return "unexpected end of file; the JSON is incomplete";
         } else if (error instanceof StreamConstraintsException) {
-            return "nested deeper than %d levels, or a very long string or number".formatted(MAX_DEPTH);
+            return "the JSON is nested more than %d levels deep, or contains a string or number that is too long"
+                    .formatted(MAX_DEPTH);
         } else if (message.startsWith("Duplicate")) {
             return "duplicate field in an object";
         } else if (message.startsWith("Illegal unquoted")) {
-            return "a line break or other control character in a string";
+            return "unescaped line break or other control character in a string";
         } else if (message.startsWith("Unrecognized token") || message.startsWith("Non-standard token")) {
-            return "a value that is not a quoted string, a number, true, false or null";
+            return "invalid value: expected a quoted string, a number, true, false or null";
         } else if (message.contains("expecting comma")) {
             return "missing comma";
         }
@@ -72,13 +73,11 @@ record JsonSyntaxError(int offset, String cause) {
     private static String cause(byte[] text, int at) {
         return switch (text[at]) {
             case '}', ']' ->
-                isPrecededBy(text, at, ',')
-                        ? "a comma with nothing after it"
-                        : "a closing bracket without an opening one";
-            case '/', '#' -> "a comment; JSON has none";
-            case '`' -> "a code fence; copy only the text between the fences";
-            case '\'' -> "a single quote; JSON needs double quotes";
-            case (byte) 0xe2 -> "a typographic quote; JSON needs plain double quotes";
+                isPrecededBy(text, at, ',') ? "trailing comma before a closing bracket" : "unexpected closing bracket";
+            case '/', '#' -> "comments are not allowed in JSON";
+            case '`' -> "unexpected Markdown code fence; copy only the text between the fences";
+            case '\'' -> "unexpected single quote; JSON requires double quotes";
+            case (byte) 0xe2 -> "unexpected typographic quote; JSON requires straight double quotes";
             default -> "not valid JSON";
         };
     }

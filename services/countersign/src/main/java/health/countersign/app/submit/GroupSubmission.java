@@ -47,7 +47,7 @@ final class GroupSubmission {
             waiting.add(new PendingWrite(item, entry, importRun.author(sections.sectionOf(entry.type()))));
         } else {
             importRun.recordResult(
-                    new EntryResult(entry, State.LEFT_OUT, "", "its type is not supported: " + entry.type()));
+                    new EntryResult(entry, State.LEFT_OUT, "", "unsupported resource type: " + entry.type()));
         }
     }
 
@@ -77,7 +77,11 @@ final class GroupSubmission {
                     .findFirst()
                     .ifPresent(patient -> {
                         waiting.remove(each);
-                        recordResult(each, failed.get(patient).state(), "", "its patient is not on a card");
+                        recordResult(
+                                each,
+                                failed.get(patient).state(),
+                                "",
+                                "the Patient that it refers to was not stored on a card");
                     });
         }
     }

@@ -10,7 +10,7 @@ import java.util.List;
 /** Summarizes the outcome of all entries in the files for the user who submitted them. */
 public record SubmissionSummary(FhirRecords records, ImportRun.Result result) {
     private static final String POSSIBLE_DUPLICATE =
-            "may already have another card; review the possible duplicates on the record page";
+            "the patient may already have another card; review the possible duplicates on the record page";
 
     /** Returns whether any input was unreadable, left out or refused, and so will never reach a card. */
     public boolean hasLosses() {

@@ -36,7 +36,8 @@ public record LedgerReport(List<LaneReport> lanes, List<String> foreign, List<Am
         amendments.forEach(amendment -> lines.add(amendment.line()));
         lanes.forEach(lane -> lines.addAll(lane.lines()));
         if (!foreign.isEmpty()) {
-            lines.add("%,d transactions on the ledger belong to no lane and are ignored; anyone can write them"
+            lines.add(("%,d transactions on the ledger belong to no lane and were ignored;"
+                            + " anyone can write such transactions")
                     .formatted(foreign.size()));
         }
         lines.add(isValid() ? "verified" : "NOT VERIFIED");

@@ -36,7 +36,8 @@ class RuleDocumentTest {
                                 appliedBy(rule.getKey(), ruleSets)))
                 .collect(Collectors.joining("\n"));
 
-        assertThat(Files.readString(root().resolve("docs/reference/review-rules.md"))).contains(table);
+        assertThat(Files.readString(root().resolve("docs/reference/review-rules.md")))
+                .contains(table);
         ruleSets.values().forEach(ruleSet -> assertThat(all.catalog()).containsAllEntriesOf(ruleSet.catalog()));
     }
 

@@ -69,7 +69,7 @@ public final class DeliveryScheduler {
         Stream.of(MessageState.values()).filter(MessageState::isBlocking).forEach(state -> {
             counts.put(state, new AtomicLong());
             Gauge.builder("countersign.gateway.messages", counts.get(state), AtomicLong::get)
-                    .description("messages that are kept and not delivered")
+                    .description("messages in the journal that have not been delivered")
                     .tag("state", state.wire())
                     .register(platform.metrics());
         });
@@ -173,8 +173,8 @@ public final class DeliveryScheduler {
                 .findFirst()
                 .map(format -> Future.succeededFuture()
                         .compose(begun -> format.deliver(message, content, service.fhir(message))))
-                .orElseGet(() -> Future.succeededFuture(
-                        DeliveryResult.waiting("The gateway's settings no longer have " + message.format() + ".")));
+                .orElseGet(() -> Future.succeededFuture(DeliveryResult.waiting("The message's format '"
+                        + message.format() + "' is no longer configured in the gateway's settings.")));
     }
 
     private Future<Void> handleFailure(JournalEntry message, Throwable failure) {
@@ -195,12 +195,16 @@ public final class DeliveryScheduler {
                 .addKeyValue("at", Stream.of(failure.getStackTrace()).limit(5).toList())
                 .log("failed to deliver a message");
         return recordAttempt(
-                message, DeliveryResult.refused("The gateway failed on this message: " + failure), Duration.ZERO);
+                message,
+                DeliveryResult.refused("The gateway had an internal error while delivering this message: " + failure),
+                Duration.ZERO);
     }
 
     private Future<Void> recordAttempt(JournalEntry message, DeliveryResult outcome, Duration maxBackoff) {
         if (outcome.state() == MessageState.REFUSED) {
-            LOG.atWarn().addKeyValue("message", message.id()).log("a message was refused; GET /v1/messages says why");
+            LOG.atWarn()
+                    .addKeyValue("message", message.id())
+                    .log("a message was refused; see GET /v1/messages for the reason");
         }
         Duration backoff = min(INITIAL_BACKOFF.multipliedBy(1L << Math.min(message.tries(), 20)), maxBackoff);
         return journal.recordAttempt(
@@ -223,7 +227,7 @@ public final class DeliveryScheduler {
 
     private void logJournalFailure(Throwable failure) {
         if (!stopped) {
-            LOG.atError().setCause(failure).log("cannot use the journal");
+            LOG.atError().setCause(failure).log("failed to access the journal");
         }
     }
 }

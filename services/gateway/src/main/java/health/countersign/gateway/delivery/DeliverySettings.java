@@ -14,7 +14,8 @@ public record DeliverySettings(
         @Default("16") int parallel, @Default("1m") Duration longestPause) {
     public DeliverySettings {
         if (parallel < 1 || parallel > 32 || longestPause.isZero()) {
-            throw new IllegalArgumentException("'parallel' must be between 1 and 32, and 'longest-pause' positive");
+            throw new IllegalArgumentException(
+                    "'parallel' must be between 1 and 32, and 'longest-pause' must be positive");
         }
     }
 }

@@ -71,7 +71,8 @@ final class FhirServerClient implements FhirServer {
             }
         });
         if (found.size() > MAX_FOUND) {
-            throw new UnavailableException("A search for " + type + " finds more than " + MAX_FOUND + " resources.");
+            throw new UnavailableException(
+                    "The search for " + type + " resources exceeds the limit of " + MAX_FOUND + " results.");
         }
         // Paging links start with the server's public URL, which the gateway may be unable to reach.
         return page.path("link")
@@ -95,7 +96,7 @@ final class FhirServerClient implements FhirServer {
     private static ObjectNode requireSuccess(Reply reply) {
         if (reply.status() != 200 || !reply.body().has("resourceType")) {
             throw new UnavailableException(
-                    "The organization's service answered " + reply.status() + ". " + describeIssues(reply.body()));
+                    "The organization's service returned HTTP " + reply.status() + ". " + describeIssues(reply.body()));
         }
         return reply.body();
     }
@@ -162,7 +163,7 @@ final class FhirServerClient implements FhirServer {
 
     private static DeliveryResult failure(int status, JsonNode outcome, String prefix) {
         if (status == 202) {
-            return DeliveryResult.waiting("Other organizations have not decided yet.");
+            return DeliveryResult.waiting("The change is waiting for other organizations to approve or refuse it.");
         }
         Set<String> codes = outcome.path("issue")
                 .valueStream()

@@ -73,7 +73,7 @@ public final class MemberServiceConnection {
         return get(path)
                 .compose(reply -> reply.status() == 200
                         ? Future.succeededFuture(reply.body())
-                        : unavailable("The organization's service answered %d. %s"
+                        : unavailable("The organization's service returned HTTP %d. %s"
                                 .formatted(
                                         reply.status(),
                                         reply.body().path("detail").asText())));
@@ -81,7 +81,9 @@ public final class MemberServiceConnection {
 
     /** Health check that fails if the last request got no usable response. */
     public Future<Void> available() {
-        return reachable ? Future.succeededFuture() : Future.failedFuture("no answer");
+        return reachable
+                ? Future.succeededFuture()
+                : Future.failedFuture("the last request to the organization's service failed");
     }
 
     public Future<Void> close() {
@@ -101,14 +103,15 @@ public final class MemberServiceConnection {
 
     private Future<Reply> send(Function<String, Future<BoundedClient.Reply>> request) {
         return tokens.tokenFor(self)
-                .recover(failure -> unavailable("The gateway cannot get a token: " + failure.getMessage()))
+                .recover(
+                        failure -> unavailable("The gateway failed to obtain an access token: " + failure.getMessage()))
                 .compose(token -> request.apply(token)
                         .recover(failure ->
-                                unavailable("The organization's service does not respond: " + failure.getMessage())))
+                                unavailable("The organization's service is unavailable: " + failure.getMessage())))
                 .compose(reply -> {
                     if (reply.status() == 401) {
                         tokens.invalidate(self);
-                        return unavailable("The organization's service does not accept the gateway's token.");
+                        return unavailable("The organization's service rejected the gateway's access token.");
                     }
                     return vertx.executeBlocking(() -> new Reply(reply.status(), json(reply.body())), false);
                 })

@@ -43,15 +43,17 @@ public record EndpointSettings(
         systems = Map.copyOf(systems);
         require(port >= 0 && port <= 65_535, "'port' must be between 0 and 65535");
         require(maxBytes >= 1_000 && maxBytes <= 50_000_000, "'max-bytes' must be between 1000 and 50000000");
-        require(isZone(timeZone), "'time-zone' must be a zone such as Europe/Berlin");
+        require(isZone(timeZone), "'time-zone' must be a time zone ID such as Europe/Berlin");
         require(
                 charset.matches("\\w[\\w.:+-]*") && Charset.isSupported(charset),
                 "'charset' must be a character set such as windows-1252");
         require(
                 systems.values().stream().allMatch(URI::isAbsolute),
                 "'systems' must be absolute URIs such as urn:oid:2.999.1.9");
-        require(certificate.isPresent() == key.isPresent(), "needs 'certificate' and 'key' together");
-        require(clientCa.isEmpty() || certificate.isPresent(), "needs 'certificate' and 'key' for 'client-ca'");
+        require(certificate.isPresent() == key.isPresent(), "requires both 'certificate' and 'key', or neither");
+        require(
+                clientCa.isEmpty() || certificate.isPresent(),
+                "requires 'certificate' and 'key' when 'client-ca' is set");
     }
 
     private static boolean isZone(String name) {

@@ -84,7 +84,7 @@ public final class Hl7Format implements MessageFormat {
         if (batch.messages().size() > MAX_BATCH_SIZE) {
             return new ParseResult(
                     List.of(),
-                    stored -> rejectUnstored(sent, "A batch may have at most " + MAX_BATCH_SIZE + " messages."));
+                    stored -> rejectUnstored(sent, "The batch exceeds the limit of " + MAX_BATCH_SIZE + " messages."));
         }
         List<ParsedMessage> all = batch.messages().stream().map(this::parse).toList();
         return new ParseResult(all.stream().map(ParsedMessage::incoming).toList(), stored -> {
@@ -136,9 +136,11 @@ public final class Hl7Format implements MessageFormat {
             LOG.atError()
                     .addKeyValue("failure", fault.getClass().getName())
                     .addKeyValue("at", Stream.of(fault.getStackTrace()).limit(5).toList())
-                    .log("failed to read a message");
-            Hl7Error error =
-                    new Hl7Error(Hl7Error.Code.INTERNAL, "", "The gateway failed on this message, and has kept it.");
+                    .log("failed to parse an HL7 v2 message");
+            Hl7Error error = new Hl7Error(
+                    Hl7Error.Code.INTERNAL,
+                    "",
+                    "An internal gateway error occurred. The message was stored for investigation.");
             return toParsedMessage(content, new Acknowledgment(message, Optional.of(error), List.of()), Set.of());
         }
     }

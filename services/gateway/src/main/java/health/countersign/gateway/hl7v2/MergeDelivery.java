@@ -46,8 +46,8 @@ record MergeDelivery(FhirServer fhir, PatientUpdate surviving, PatientUpdate for
                         : created.then(() -> survivor.find()
                                 .compose(match -> match.patient()
                                         .map(patient -> join(patient, old.get()))
-                                        .orElseGet(() -> Future.succeededFuture(
-                                                DeliveryResult.waiting("The patient who stays is not found yet."))))));
+                                        .orElseGet(() -> Future.succeededFuture(DeliveryResult.waiting(
+                                                "The surviving patient of the merge cannot be found yet."))))));
     }
 
     private Future<DeliveryResult> join(ObjectNode target, ObjectNode old) {

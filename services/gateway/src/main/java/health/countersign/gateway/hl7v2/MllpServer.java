@@ -67,7 +67,7 @@ public final class MllpServer {
                         .setTrustOptions(new PemTrustOptions().addCertPath(authority.toString())));
         server = vertx.createNetServer(options).connectHandler(this::onConnect);
         return server.listen()
-                .recover(failure -> Future.failedFuture("the endpoint %s cannot listen on port %d: %s"
+                .recover(failure -> Future.failedFuture("MLLP endpoint %s cannot listen on port %d: %s"
                         .formatted(format.name(), settings.port(), failure.getMessage())))
                 .map(NetServer::actualPort)
                 .onSuccess(port -> LOG.atInfo()
@@ -83,7 +83,9 @@ public final class MllpServer {
 
     private void onConnect(NetSocket socket) {
         if (connections.size() >= MAX_CONNECTIONS) {
-            LOG.atWarn().addKeyValue("endpoint", format.name()).log("closed a connection: there are too many");
+            LOG.atWarn()
+                    .addKeyValue("endpoint", format.name())
+                    .log("closed a new MLLP connection: the connection limit has been reached");
             socket.close();
             return;
         }
@@ -101,15 +103,15 @@ public final class MllpServer {
         if (!frame.whole()) {
             return Future.succeededFuture(format.rejectUnstored(
                     frame.content(),
-                    "The message is larger than " + settings.maxBytes() + " bytes, and was not kept."));
+                    "The message exceeds the limit of " + settings.maxBytes() + " bytes and was not stored."));
         }
         return receiver.accept(format, frame.content()).otherwise(failure -> {
             LOG.atError()
                     .addKeyValue("endpoint", format.name())
                     .setCause(failure)
-                    .log("cannot keep a message");
+                    .log("failed to store a message in the journal");
             return format.rejectUnstored(
-                    frame.content(), "The gateway cannot write its journal. Send the message again later.");
+                    frame.content(), "The gateway cannot write to its journal. Resend the message later.");
         });
     }
 
@@ -134,7 +136,7 @@ public final class MllpServer {
                             > (long) FRAMES_IN_MEMORY * Math.max(settings.maxBytes(), 1_000_000)) {
                 LOG.atWarn()
                         .addKeyValue("endpoint", format.name())
-                        .log("closed a connection: too many large messages at once");
+                        .log("closed an MLLP connection: partially received messages exceed the memory limit");
                 socket.close();
             } else {
                 socket.pause();

@@ -46,9 +46,9 @@ record PatientDelivery(FhirServer fhir, PatientUpdate subject, String organizati
         return switch (subject.role()) {
             case AMENDS -> Future.succeededFuture(DeliveryResult.delivered(List.of()));
             case NEEDS ->
-                Future.succeededFuture(DeliveryResult.waiting("No patient has the number " + firstIdentifier()
-                        + ". A hospital has to register the patient,"
-                        + " or the endpoint's 'systems' lacks the assigning authority."));
+                Future.succeededFuture(DeliveryResult.waiting("No patient has the identifier " + firstIdentifier()
+                        + ". Either no hospital has registered the patient yet, or the assigning authority"
+                        + " is missing from the endpoint's 'systems' setting."));
             case REGISTERS, CORRECTS, MENTIONS -> {
                 UpdateBundleBuilder builder = new UpdateBundleBuilder(ownId(), List.of());
                 builder.add(subject.patient().create().put("id", ownId()));
@@ -67,7 +67,7 @@ record PatientDelivery(FhirServer fhir, PatientUpdate subject, String organizati
             }
             if (subject.role().updatesDemographics()
                     && !PatientUpdates.isCorrection(patient, subject.patient().create())) {
-                return withoutUpdate(patient, stored, "A placeholder does not replace the patient's real name.");
+                return withoutUpdate(patient, stored, "A placeholder name cannot replace the patient's real name.");
             }
             UpdateBundleBuilder builder = new UpdateBundleBuilder(id, stored);
             builder.add(updated);

@@ -71,12 +71,12 @@ public record MessagesApi(
     private Future<ApiResponse> list(RoutingContext context) {
         String after = context.request().getParam("after", "0");
         if (!after.matches("\\d{1,18}")) {
-            throw Problems.malformed("'after' must be the place of a message.");
+            throw Problems.malformed("'after' must be the journal position of a message (its 'place' field).");
         }
         Optional<String> name = Optional.ofNullable(context.request().getParam("number"));
         Optional<String> states = Optional.ofNullable(context.request().getParam("state"));
         if (name.isPresent() && states.isPresent()) {
-            throw Problems.malformed("Ask for 'number' or for 'state', not for both.");
+            throw Problems.malformed("Specify either 'number' or 'state', not both.");
         }
         Future<List<JournalEntry>> found = name.isPresent()
                 ? journal.findByName(name.get(), Long.parseLong(after), PAGE)
@@ -99,7 +99,7 @@ public record MessagesApi(
     private static Set<MessageState> states(String list) {
         return Stream.of(list.split(",", -1))
                 .map(word -> MessageState.of(word)
-                        .orElseThrow(() -> Problems.malformed("'state' must be a list of "
+                        .orElseThrow(() -> Problems.malformed("'state' must be a comma-separated list of values from "
                                 + Stream.of(MessageState.values())
                                         .map(MessageState::wire)
                                         .toList() + ".")))
@@ -138,7 +138,7 @@ public record MessagesApi(
                         409,
                         "message-done",
                         "Nothing to resend",
-                        "The message is delivered or erased. Send a new one.")))
+                        "The message has already been delivered or erased. Send a new message instead.")))
                 .compose(reports()::of)
                 .map(report -> json(202, report));
     }
@@ -162,10 +162,11 @@ public record MessagesApi(
 
     private Future<IncomingMessage> parseCorrection(JournalEntry message, Buffer content) {
         MessageFormat format = receiver.format(message.format())
-                .orElseThrow(() -> rejected("The gateway's settings no longer have " + message.format() + "."));
+                .orElseThrow(() -> rejected("The message's format '" + message.format()
+                        + "' is no longer configured in the gateway's settings."));
         return receiver.read(format, content).map(parsed -> {
             if (parsed.messages().size() != 1) {
-                throw rejected("A correction must be one message; this has "
+                throw rejected("A correction must contain exactly one message, but this one contains "
                         + parsed.messages().size() + ".");
             }
             IncomingMessage incomingMessage = parsed.messages().get(0);

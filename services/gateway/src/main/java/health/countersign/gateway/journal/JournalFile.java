@@ -122,6 +122,6 @@ final class JournalFile {
     }
 
     private static JournalException failed(Exception cause) {
-        return new JournalException("cannot use the journal: " + cause.getMessage(), cause);
+        return new JournalException("cannot access the journal: " + cause.getMessage(), cause);
     }
 }

@@ -43,7 +43,8 @@ final class JournalKey {
         return encryption
                 .decrypt(stored, location)
                 .orElseThrow(() -> new JournalException(
-                        "the journal was written with another 'journal.key', or is damaged", null));
+                        "cannot decrypt the journal: it was written with a different 'journal.key' or is corrupt",
+                        null));
     }
 
     private static byte[] mac(byte[] key, String kind, byte[] bytes) {

@@ -141,7 +141,7 @@ record MessageTables(JournalFile file, JournalKey key, InstantSource clock) {
         try {
             return JSON.readValue(key.decrypt("details " + id, stored), MessageDetails.class);
         } catch (IOException e) {
-            throw new JournalException("the journal was written by a later version", null);
+            throw new JournalException("cannot read the journal: it was written by a newer gateway version", null);
         }
     }
 }

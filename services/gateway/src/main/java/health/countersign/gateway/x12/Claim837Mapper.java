@@ -80,7 +80,7 @@ final class Claim837Mapper {
                         ElementParser.required(source.claimLevel().first("DTP", "434"), "DTP*434 (statement dates)"))
                 : ElementParser.days(ElementParser.required(line.first("DTP", "472"), "DTP*472 (service date)"));
         if (days.from().plusDays(MAX_DAYS).isBefore(days.to())) {
-            throw X12Exception.invalid("The days from %s are more than a year.".formatted(days));
+            throw X12Exception.invalid("The date range %s is longer than one year.".formatted(days));
         }
         return days;
     }
@@ -92,11 +92,11 @@ final class Claim837Mapper {
     private void mapHeader() {
         ElementParser.text(source.clm(), 1);
         if (source.lines().isEmpty() || source.lines().size() > MAX_LINES) {
-            throw X12Exception.invalid("A claim has 1 to %d service lines (LX), and this one has %d."
+            throw X12Exception.invalid("A claim must have 1 to %d service lines (LX), but this one has %d."
                     .formatted(MAX_LINES, source.lines().size()));
         }
         if (!source.bht().get(6).equals("CH")) {
-            throw X12Exception.invalid("BHT06 is '%s'. Only CH, a claim that is charged, is taken."
+            throw X12Exception.invalid("BHT06 is '%s', but only CH (chargeable) is supported."
                     .formatted(source.bht().get(6)));
         }
         claim.put("resourceType", "Claim").put("id", source.id().toString());
@@ -128,7 +128,8 @@ final class Claim837Mapper {
         ElementParser.required(source.patientName(), "NM1*IL or NM1*QC (patient)");
         if (!source.billingProvider().get(8).equals("XX")
                 || source.billingProvider().get(9).isEmpty()) {
-            throw X12Exception.invalid("NM1*85 (billing provider) has no NPI: NM108 must be XX, and NM109 the number.");
+            throw X12Exception.invalid(
+                    "NM1*85 (billing provider) has no NPI: NM108 must be XX, and NM109 must contain the NPI.");
         }
         claim.set("provider", party(source.billingProvider()));
         claim.set("insurer", party(ElementParser.required(source.payer(), "NM1*PR (payer)")));
@@ -164,7 +165,7 @@ final class Claim837Mapper {
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" "));
         if (display.isEmpty() && party.isEmpty()) {
-            throw X12Exception.invalid("NM1*%s has neither a name nor an id.".formatted(name.get(1)));
+            throw X12Exception.invalid("NM1*%s has neither a name nor an identifier.".formatted(name.get(1)));
         }
         return display.isEmpty() ? party : party.put("display", display);
     }
@@ -222,7 +223,7 @@ final class Claim837Mapper {
     private Segment service(Loop line) {
         String tag = source.isInstitutional() ? "SV2" : "SV1";
         if (line.all(tag).count() != 1) {
-            throw X12Exception.invalid("It must have one segment " + tag + ".");
+            throw X12Exception.invalid("Expected exactly one " + tag + " segment.");
         }
         return line.first(tag);
     }
@@ -282,7 +283,8 @@ final class Claim837Mapper {
                 item.withArray("diagnosisSequence").add(Integer.parseInt(pointer));
             } else if (!pointer.isEmpty()) {
                 throw X12Exception.invalid(
-                        "SV107 points to diagnosis '%s', but the claim has %d.".formatted(pointer, diagnoses));
+                        "SV107 points to diagnosis '%s', but the number of diagnoses in the claim is %d."
+                                .formatted(pointer, diagnoses));
             }
         }
     }

@@ -106,8 +106,8 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
 
     private static List<IncomingMessage> messages(List<Parsed837Claim> claims, X12Settings settings) {
         if (claims.size() > MAX_CLAIMS) {
-            throw X12Exception.unreadable(
-                    "The file has %d claims. Split it: the limit is %d.".formatted(claims.size(), MAX_CLAIMS));
+            throw X12Exception.unreadable("The file has %d claims, which exceeds the limit of %d. Split the file."
+                    .formatted(claims.size(), MAX_CLAIMS));
         }
         List<IncomingMessage> messages = new ArrayList<>();
         long bytes = 0;
@@ -115,7 +115,8 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
             Buffer content = Buffer.buffer(claim.toInterchange());
             bytes += content.length();
             if (bytes > MAX_BYTES) {
-                throw X12Exception.unreadable("The claims take more than 50 MB, each with the loops above it.");
+                throw X12Exception.unreadable(
+                        "The claims exceed the limit of 50 MB when each is stored with a copy of its parent loops.");
             }
             Stream<String> numbers = Stream.of(
                     claim.number(),
@@ -140,7 +141,8 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
                 .or(() -> claim.interchange().isTest() && !settings.takeTests()
                         ? Optional.of(Reason.of(
                                 "test-file",
-                                "The claim is in order, but ISA15 is T. Send it with P, or set 'x12.take-tests'."))
+                                "The claim is valid, but ISA15 is T (test)."
+                                        + " Resend it with P (production), or enable 'x12.take-tests'."))
                         : Optional.empty());
     }
 

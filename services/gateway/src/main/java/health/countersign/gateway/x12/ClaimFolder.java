@@ -93,7 +93,7 @@ public final class ClaimFolder {
         if (!stopped) {
             LOG.atWarn()
                     .addKeyValue("failure", failure.getClass().getName())
-                    .log("cannot finish the work in the folder of claims; it is tried again");
+                    .log("failed to process the claims folder; retrying");
         }
     }
 
@@ -140,7 +140,7 @@ public final class ClaimFolder {
             return blocking(() -> reject(
                     file,
                     outputName(file, state.toString().getBytes(StandardCharsets.UTF_8)),
-                    "The file has more than 10 MB. Split it."));
+                    "The file exceeds the limit of 10 MB. Split it into smaller files."));
         }
         return blocking(() -> Files.readAllBytes(file))
                 .compose(bytes -> intake.submit(Buffer.buffer(bytes), TIMEOUT)

@@ -76,7 +76,7 @@ public record ClaimsApi(ClaimIntake intake) {
         String number = context.request().getParam("number", "");
         String since = context.request().getParam("since", "");
         if (number.isEmpty() == since.isEmpty()) {
-            throw Problems.malformed("Name either a 'number' or 'since'.");
+            throw Problems.malformed("Specify exactly one of the parameters 'number' and 'since'.");
         }
         return (since.isEmpty() ? intake.paymentsFor(number) : intake.paymentsSince(instant(since)))
                 .map(payments -> payments.isEmpty()
@@ -91,7 +91,7 @@ public record ClaimsApi(ClaimIntake intake) {
         try {
             return Instant.parse(text);
         } catch (DateTimeException invalid) {
-            throw Problems.malformed("'since' must be a time such as 2026-03-09T00:00:00Z.");
+            throw Problems.malformed("'since' must be a timestamp such as 2026-03-09T00:00:00Z.");
         }
     }
 }

@@ -49,7 +49,8 @@ final class ElementParser {
 
     static BigDecimal number(String text, String elementName) {
         if (!text.matches("-?(\\d{1,15}\\.?\\d{0,6}|\\.\\d{1,6})")) {
-            throw X12Exception.invalid("%s is '%s', which is no number such as 1250.50.".formatted(elementName, text));
+            throw X12Exception.invalid(
+                    "%s is '%s', which is not a valid number (example: 1250.50).".formatted(elementName, text));
         }
         return new BigDecimal(text);
     }
@@ -58,7 +59,7 @@ final class ElementParser {
         BigDecimal amount = number(segment, element);
         if (amount.stripTrailingZeros().scale() > 2) {
             throw X12Exception.invalid(
-                    "%s is '%s', which has more than two decimals.".formatted(segment.name(element), amount));
+                    "%s is '%s', which has more than two decimal places.".formatted(segment.name(element), amount));
         }
         return amount;
     }
@@ -79,7 +80,8 @@ final class ElementParser {
                     text.matches("\\d{8}(\\d{4})?") ? text.substring(0, DATE_LENGTH) : "",
                     DateTimeFormatter.BASIC_ISO_DATE);
         } catch (DateTimeException invalid) {
-            throw X12Exception.invalid("%s is '%s', which is no date such as 20260309.".formatted(elementName, text));
+            throw X12Exception.invalid(
+                    "%s is '%s', which is not a valid CCYYMMDD date (example: 20260309).".formatted(elementName, text));
         }
     }
 
@@ -94,7 +96,8 @@ final class ElementParser {
                 ? new DateRange(day(text, elementName), day(text, elementName))
                 : new DateRange(day(text.substring(0, dash), elementName), day(text.substring(dash + 1), elementName));
         if (dateRange.to.isBefore(dateRange.from)) {
-            throw X12Exception.invalid("%s is '%s', which ends before it begins.".formatted(elementName, text));
+            throw X12Exception.invalid(
+                    "%s is '%s', a date range that ends before it begins.".formatted(elementName, text));
         }
         return dateRange;
     }

@@ -57,12 +57,12 @@ record Parsed837Claim(
             if (!set.header().get(1).equals("837")) {
                 errors.add(new EnvelopeError(
                         "1",
-                        "ST01 is '%s'. Only 837 is taken."
+                        "ST01 is '%s', but only 837 is supported."
                                 .formatted(set.header().get(1))));
             } else if (!guide.startsWith(PROFESSIONAL) && !guide.startsWith(INSTITUTIONAL)) {
                 errors.add(new EnvelopeError(
                         "I6",
-                        "The version is '%s'. Only %s (837P) and %s (837I) are taken."
+                        "The version is '%s', but only %s (837P) and %s (837I) are supported."
                                 .formatted(guide, PROFESSIONAL, INSTITUTIONAL)));
             } else {
                 collect(
@@ -86,9 +86,10 @@ record Parsed837Claim(
             if (!isValidLevel(level, parents)) {
                 errors.add(new EnvelopeError(
                         "5",
-                        "The HL at segment %d does not stand below its parent: the order is 20, 22, 23, and claims are"
+                        ("The HL at segment %d breaks the hierarchy:"
+                                                + " levels must nest in the order 20, 22, 23, and claims")
                                         .formatted(position)
-                                + " below 22 or 23.",
+                                + " must be under level 22 or 23.",
                         Segment.of("IK3", "HL", position, "2000", "7")));
                 return;
             }
@@ -105,7 +106,7 @@ record Parsed837Claim(
         if (claims.isEmpty() || heading.first("CLM").exists()) {
             errors.add(new EnvelopeError(
                     "5",
-                    "There is no claim (CLM) below an HL, or one before them.",
+                    "The transaction set has no claim (CLM) under an HL, or has a claim before the first HL.",
                     Segment.of("IK3", "CLM", position, "2300", "3")));
         }
     }

@@ -102,7 +102,8 @@ final class PatientSearch {
                         PatientIdentity.compare(best.patient(), patient).contradicts())) {
             throw new X12Exception(
                     "patient-unknown",
-                    "Several different patients have the identifier %s and fit the claim. Send the patient's full name,"
+                    ("Several different patients have the identifier %s and match the claim."
+                                            + " Send the patient's full name,")
                                     .formatted(best.identifier())
                             + " birth date and medical record number (REF*EA).");
         }

@@ -103,13 +103,13 @@ record VisitSearch(MemberServiceConnection service, X12Settings settings) {
         if (visits.size() > 1) {
             throw new X12Exception(
                     "visit-ambiguous",
-                    "The patient has %d visits on %s: %s. Name one in a note: NTE*ADD*%sEncounter/..."
+                    "The patient has %d visits on %s: %s. Specify one in a note: NTE*ADD*%sEncounter/..."
                             .formatted(
                                     visits.size(),
                                     description,
                                     visits.stream()
                                             .limit(MAX_PROVIDERS)
-                                            .map(visit -> visit.reference + " from " + visit.start)
+                                            .map(visit -> visit.reference + " starting " + visit.start)
                                             .collect(Collectors.joining(", ")),
                                     NOTE_PREFIX));
         }

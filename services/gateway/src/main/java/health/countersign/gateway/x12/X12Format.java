@@ -61,7 +61,8 @@ public record X12Format(X12Settings settings, MemberServiceConnection service) i
         String name = "Claim/" + existing.path("id").asText();
         return PatientClaims.isReplaced(existing)
                 ? DeliveryResult.refused(
-                        "claim-replaced: The same claim came before, as %s, and has been replaced.".formatted(name))
+                        "claim-replaced: This claim was already submitted as %s and has since been replaced."
+                                .formatted(name))
                 : DeliveryResult.delivered(List.of(
                         name + "/_history/" + existing.at("/meta/versionId").asText()));
     }
@@ -110,7 +111,8 @@ public record X12Format(X12Settings settings, MemberServiceConnection service) i
                     if (priors.size() != 1) {
                         throw new X12Exception(
                                 "claim-unknown",
-                                "It replaces or voids one earlier claim, but %d fit REF*F8 '%s', or CLM01 and the days."
+                                ("A replacement or void must match exactly one earlier claim, but %d"
+                                                + " match by REF*F8 '%s' or by CLM01 and service dates.")
                                         .formatted(priors.size(), number));
                     }
                     return priors.get(0);

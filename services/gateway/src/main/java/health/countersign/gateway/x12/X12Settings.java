@@ -32,10 +32,10 @@ public record X12Settings(
         try {
             zone = ZoneId.of(zone).getId();
         } catch (DateTimeException unknown) {
-            throw new IllegalArgumentException("needs a time zone such as America/Chicago as 'zone'", unknown);
+            throw new IllegalArgumentException("requires a time zone ID such as America/Chicago for 'zone'", unknown);
         }
         if (settle.isZero() || remittances.isZero()) {
-            throw new IllegalArgumentException("needs positive times as 'settle' and 'remittances'");
+            throw new IllegalArgumentException("requires positive durations for 'settle' and 'remittances'");
         }
     }
 

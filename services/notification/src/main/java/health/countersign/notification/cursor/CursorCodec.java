@@ -46,7 +46,7 @@ public final class CursorCodec {
      */
     public CursorCodec(byte[] secret, String consortium, String log, int lanes) {
         if (secret.length < 32) {
-            throw new IllegalArgumentException("a cursor key has at least 32 bytes");
+            throw new IllegalArgumentException("the cursor key must be at least 32 bytes long");
         }
         this.key = derive(secret, "countersign/cursor/v1\0" + consortium);
         this.log = Arrays.copyOf(derive(key, log), LOG_BYTES);

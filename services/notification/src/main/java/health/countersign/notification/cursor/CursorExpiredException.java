@@ -18,7 +18,7 @@ public final class CursorExpiredException extends RuntimeException {
     private final transient List<Gap> gaps;
 
     public CursorExpiredException(List<Gap> gaps) {
-        super("Kafka has deleted " + gaps);
+        super("the cursor has expired: Kafka has deleted the offset ranges " + gaps);
         this.gaps = List.copyOf(gaps);
     }
 

@@ -46,7 +46,7 @@ public final class RestartCheckpoint {
                 LOG.atWarn()
                         .addKeyValue("file", file)
                         .addKeyValue("why", failure.toString())
-                        .log("cannot note what was read; the next start will take longer");
+                        .log("failed to write the restart checkpoint; the next startup will take longer");
             }
             failed = true;
             return Future.succeededFuture();

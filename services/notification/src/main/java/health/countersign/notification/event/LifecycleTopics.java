@@ -16,7 +16,7 @@ public final class LifecycleTopics {
     public static int index(Topic topic) {
         int index = TOPICS.indexOf(topic);
         if (index < 0) {
-            throw new IllegalArgumentException("not a topic of the flow: " + topic);
+            throw new IllegalArgumentException("not a change lifecycle topic: " + topic);
         }
         return index;
     }

@@ -48,8 +48,9 @@ final class AmendmentReader {
             if (reader.isEmpty()) {
                 LOG.atWarn()
                         .addKeyValue("topic", Topic.CONSORTIUM.wire())
-                        .log("amendments cannot be followed: this service may not read their topic; the operator must"
-                                + " run './countersign topics create --rights'");
+                        .log("cannot read consortium amendments: access to the topic is denied; the"
+                                + " operator must run './countersign topics create --rights' to create the"
+                                + " Kafka ACLs");
             }
         });
     }

@@ -175,7 +175,7 @@ record EventVerifier(Consortium consortium, ConsortiumVersions versions, Signatu
                         draft.batch().changes().stream().map(EndorsedChange::id).toList()));
             }
         } catch (MalformedException e) {
-            LOG.atDebug().setCause(e).log("cannot read a drafted batch by this version");
+            LOG.atDebug().setCause(e).log("failed to parse a drafted batch under this consortium version");
         }
         return Optional.empty();
     }

@@ -138,7 +138,7 @@ public final class NotificationBuffer {
     /** Returns the entry with the given number, from {@link #first()} inclusive to {@link #end()} exclusive. */
     public PositionedNotification get(long number) {
         if (number < first || number >= end) {
-            throw new IndexOutOfBoundsException("entry " + number);
+            throw new IndexOutOfBoundsException("entry " + number + " is outside the notification buffer");
         }
         return ring[(int) (number % ring.length)];
     }

@@ -32,7 +32,7 @@ public record FilterReader(Supplier<Epoch> inForce) {
         Set<Object> unknown = new HashSet<>(tree.keySet());
         unknown.removeAll(NAMES);
         if (!unknown.isEmpty()) {
-            throw new MalformedException("", "the fields of a filter are " + new TreeSet<>(NAMES));
+            throw new MalformedException("", "expected only the filter fields " + new TreeSet<>(NAMES));
         }
         return new Filter(
                 values(tree, "types", this::step),
@@ -43,8 +43,7 @@ public record FilterReader(Supplier<Epoch> inForce) {
     }
 
     private NotificationType step(String name) {
-        return NotificationType.of(name)
-                .orElseThrow(() -> new IllegalArgumentException("unknown type of notification"));
+        return NotificationType.of(name).orElseThrow(() -> new IllegalArgumentException("unknown notification type"));
     }
 
     private Section section(String name) {
@@ -59,7 +58,7 @@ public record FilterReader(Supplier<Epoch> inForce) {
     private OrganizationId organization(String name) {
         OrganizationId id = new OrganizationId(name);
         if (inForce.get().currentOrFormerMember(id).isEmpty()) {
-            throw new IllegalArgumentException("not a member of the consortium");
+            throw new IllegalArgumentException("the organization is not a member of the consortium");
         }
         return id;
     }
@@ -68,7 +67,7 @@ public record FilterReader(Supplier<Epoch> inForce) {
         if (value == null || value instanceof Boolean) {
             return Boolean.TRUE.equals(value);
         }
-        throw new MalformedException("/own", "must be true or false");
+        throw new MalformedException("/own", "expected true or false");
     }
 
     private static <T> Set<T> values(Map<?, ?> tree, String name, Function<String, T> read) {
@@ -76,7 +75,7 @@ public record FilterReader(Supplier<Epoch> inForce) {
             return Set.of();
         }
         if (!(tree.get(name) instanceof List<?> list) || list.isEmpty() || list.size() > MAX_VALUES) {
-            throw new MalformedException("/" + name, "must be a list of 1 to " + MAX_VALUES + " strings");
+            throw new MalformedException("/" + name, "expected a list of 1 to " + MAX_VALUES + " strings");
         }
         return parseEach(list, name, read);
     }
@@ -87,7 +86,7 @@ public record FilterReader(Supplier<Epoch> inForce) {
         for (Object item : list) {
             String pointer = "/" + name + "/" + index++;
             if (!(item instanceof String text)) {
-                throw new MalformedException(pointer, "must be a string");
+                throw new MalformedException(pointer, "expected a string");
             }
             try {
                 values.add(read.apply(text));

@@ -19,11 +19,11 @@ public record SubscribeRequests(SubscriptionContext streams) {
     public Subscription.Request of(OrganizationId subscriber, Map<?, ?> message) {
         Object filter = message.get("filter");
         if (filter != null && !(filter instanceof Map<?, ?>)) {
-            throw new MalformedException("/filter", "must be an object");
+            throw new MalformedException("/filter", "expected a JSON object");
         }
         Object cursor = message.get("cursor");
         if (cursor != null && !(cursor instanceof String)) {
-            throw new MalformedException("/cursor", "must be a string");
+            throw new MalformedException("/cursor", "expected a string");
         }
         Filter parsed = filter == null ? Filter.EVERYTHING : streams.filters().of((Map<?, ?>) filter);
         return request(subscriber, parsed, Optional.ofNullable((String) cursor));

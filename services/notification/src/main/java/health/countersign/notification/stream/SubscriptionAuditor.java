@@ -43,8 +43,8 @@ public final class SubscriptionAuditor {
                 .onSuccess(isNew -> {
                     if (isNew) {
                         LOG.atWarn()
-                                .log("a new record of reads begins in the file 'stream.reads': if there was one, stop"
-                                        + " the service and put it back");
+                                .log("created a new access audit log file (setting 'stream.reads');"
+                                        + " if an earlier file existed, stop the service and restore it");
                     }
                 })
                 .otherwise(false);
@@ -100,6 +100,7 @@ public final class SubscriptionAuditor {
                 .addKeyValue("what", read.what())
                 .addKeyValue("reason", read.reason().orElse(""))
                 .addKeyValue("why", failure.toString())
-                .log("cannot write to the file 'stream.reads'; this line is the record of the read");
+                .log("failed to write to the access audit log (setting 'stream.reads');"
+                        + " this log line serves as the audit entry");
     }
 }

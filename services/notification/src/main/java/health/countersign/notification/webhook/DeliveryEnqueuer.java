@@ -200,7 +200,7 @@ final class DeliveryEnqueuer {
             LOG.atWarn()
                     .addKeyValue("subscription", id)
                     .addKeyValue("failure", failure.getClass().getSimpleName())
-                    .log("cannot read the event log for a webhook; trying again");
+                    .log("failed to read the event log for a webhook subscription; retrying");
             close();
         }
     }

@@ -77,7 +77,8 @@ final class Dispatcher {
         if (rows.exists()) {
             LOG.atWarn()
                     .addKeyValue("subscription", rows.id())
-                    .log("cannot decrypt a subscription, so it is not delivered: was 'cursor-key' changed?");
+                    .log("failed to decrypt a webhook subscription, so its events are not delivered;"
+                            + " check whether 'cursor-key' has changed");
         } else {
             rows.parts("").forEach(part -> orphanedKeys.add(rows.key(part)));
             saveSoon();

@@ -24,13 +24,14 @@ record Endpoint(URI url, Optional<URI> noticeUrl) {
                 URI.create(fields.value(name, text -> URI.create(text.strip())).toASCIIString());
         boolean web = "https".equalsIgnoreCase(url.getScheme()) || "http".equalsIgnoreCase(url.getScheme());
         if (!web || url.getHost() == null || url.getPort() == 0 || url.getPort() > 65_535) {
-            throw fields.malformed(name, "must be an http or https URL with a host of letters, digits, '-' and '.'");
+            throw fields.malformed(
+                    name, "expected an http or https URL with a valid port and host (letters, digits, '-' and '.')");
         }
         if (url.getRawUserInfo() != null || url.getRawFragment() != null) {
-            throw fields.malformed(name, "must have no user, password or fragment");
+            throw fields.malformed(name, "expected a URL without a user name, password or fragment");
         }
         if (url.toString().length() > MAX_URL_LENGTH) {
-            throw fields.malformed(name, "must have at most " + MAX_URL_LENGTH + " characters");
+            throw fields.malformed(name, "expected a URL of at most " + MAX_URL_LENGTH + " characters");
         }
         return url;
     }

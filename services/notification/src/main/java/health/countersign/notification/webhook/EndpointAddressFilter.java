@@ -28,7 +28,7 @@ record EndpointAddressFilter(Resolver resolver, AddressPolicy policy) {
 
     private List<InetAddress> permitted(List<InetAddress> found, boolean tls) {
         if (found.isEmpty()) {
-            throw new RefusedException("host-unknown", "The host's name cannot be resolved.");
+            throw new RefusedException("host-unknown", "The URL's host name cannot be resolved.");
         }
         List<InetAddress> permitted = found.stream()
                 .filter(address -> policy.permits(address.getAddress(), tls))
@@ -36,8 +36,8 @@ record EndpointAddressFilter(Resolver resolver, AddressPolicy policy) {
         if (permitted.isEmpty()) {
             throw new RefusedException(
                     "address-refused",
-                    (tls ? "The host has no public address" : "The URL does not begin with https")
-                            + ", and the host is in no network that the setting 'webhooks.networks' allows.");
+                    (tls ? "The URL's host has no public IP address" : "The URL does not use https")
+                            + ", and the host is not in a network allowed by the 'webhooks.networks' setting.");
         }
         return permitted;
     }

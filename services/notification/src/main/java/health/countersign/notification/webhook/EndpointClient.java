@@ -76,7 +76,7 @@ final class EndpointClient {
      */
     private Future<HttpClientRequest> connect(URI url, List<InetAddress> addresses, Exchange exchange) {
         if (addresses.isEmpty() || exchange.isOver()) {
-            return Future.failedFuture("no connection");
+            return Future.failedFuture("could not connect to the webhook endpoint");
         }
         boolean tls = EndpointAddressFilter.isTls(url);
         int defaultPort = tls ? 443 : 80;

@@ -68,7 +68,7 @@ final class SigningSecrets {
     static String validate(String secret) {
         boolean wellFormed = secret.matches(PREFIX + "([A-Za-z0-9+/]{4}){8,21}([A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?");
         if (!wellFormed || bytes(secret).length > 64) {
-            throw new MalformedException("/secret", "must be whsec_ and then 24 to 64 bytes in base64");
+            throw new MalformedException("/secret", "expected 'whsec_' followed by 24 to 64 base64-encoded bytes");
         }
         return secret;
     }

@@ -101,7 +101,7 @@ final class Subscriptions {
     private static String description(StrictObjectReader fields) {
         String description = fields.has("description") ? fields.string("description") : "";
         if (description.length() > MAX_DESCRIPTION) {
-            throw fields.malformed("description", "must have at most " + MAX_DESCRIPTION + " characters");
+            throw fields.malformed("description", "expected at most " + MAX_DESCRIPTION + " characters");
         }
         return description;
     }
@@ -122,9 +122,9 @@ final class Subscriptions {
                         return Future.succeededFuture(first.get());
                     }
                     if (all.size() >= shared.settings().subscriptions()) {
-                        throw limitReached(
-                                "An organization may have %d subscriptions here ('webhooks.subscriptions'). Delete one."
-                                        .formatted(shared.settings().subscriptions()));
+                        throw limitReached(("The organization has reached its limit of %d subscriptions"
+                                        + " ('webhooks.subscriptions'). Delete one first.")
+                                .formatted(shared.settings().subscriptions()));
                     }
                     SubscriptionRecords rows =
                             new SubscriptionRecords(open, secret, organization.value() + "/" + UUID.randomUUID() + "/");
@@ -188,11 +188,11 @@ final class Subscriptions {
         Instant until = fields.has("until") ? time(fields, "until") : now;
         fields.end();
         if (!from.isBefore(until) || from.isAfter(now)) {
-            throw fields.malformed("from", "must be in the past, and before 'until'");
+            throw fields.malformed("from", "expected a time in the past and before 'until'");
         }
         Instant oldest = now.minus(shared.retention());
         if (from.isBefore(oldest)) {
-            String detail = "The event log keeps notifications from " + oldest + " on.";
+            String detail = "The event log only retains notifications from " + oldest + " onward.";
             throw new ProblemException(410, "cursor-expired", "Cursor expired", detail);
         }
         return shared.notifications()
@@ -205,7 +205,7 @@ final class Subscriptions {
         try {
             return OffsetDateTime.parse(fields.string(name)).toInstant();
         } catch (DateTimeParseException other) {
-            throw fields.malformed(name, "must be a time with its zone, such as 2026-05-03T10:14:00Z");
+            throw fields.malformed(name, "expected a timestamp with a UTC offset (such as 2026-05-03T10:14:00Z)");
         }
     }
 
@@ -214,8 +214,8 @@ final class Subscriptions {
         int replays =
                 command == LeaderCommand.REPLAY ? rows.checkpoint().replays().size() : 0;
         if (rows.parts(SubscriptionRecords.ORDERS).size() + replays >= MAX_COMMANDS) {
-            throw limitReached(
-                    MAX_COMMANDS + " requests for this subscription are waiting. Try again when they are done.");
+            throw limitReached("This subscription has reached its limit of " + MAX_COMMANDS
+                    + " pending requests. Try again when they have completed.");
         }
         String id = UUID.randomUUID().toString();
         return rows.write(

@@ -102,7 +102,7 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
     private static Future<StrictObjectReader> body(RoutingContext context) {
         int length = JsonBody.bytes(context).length;
         if (length > MAX_BODY_BYTES) {
-            return Future.failedFuture(Problems.tooLarge("The request body may have 128 KiB."));
+            return Future.failedFuture(Problems.tooLarge("The request body exceeds the limit of 128 KiB."));
         }
         return length == 0 ? Future.succeededFuture(StrictObjectReader.of(Map.of())) : JsonBody.fields(context);
     }
@@ -122,7 +122,7 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
     private Subscriber subscriber(RoutingContext context, Caller caller, StrictObjectReader fields) {
         Object filter = fields.has("filter") ? fields.raw("filter") : Map.of();
         if (!(filter instanceof Map<?, ?> tree)) {
-            throw fields.malformed("filter", "must be an object");
+            throw fields.malformed("filter", "expected a JSON object");
         }
         HttpServerRequest request = context.request();
         return new Subscriber(
@@ -185,7 +185,7 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
         String before = context.request().getParam("before", "9".repeat(18));
         String state = context.request().getParam("state", "all");
         if (!before.matches("\\d{1,18}") || !Set.of("all", "pending", "ended").contains(state)) {
-            throw Problems.malformed("'before' is the number of a delivery, 'state' is all, pending or ended.");
+            throw Problems.malformed("'before' must be a delivery number, and 'state' must be all, pending or ended.");
         }
         List<Delivery> page = Stream.of(SubscriptionRecords.PENDING, SubscriptionRecords.ENDED)
                 .filter(kind -> state.equals("all") || kind.startsWith(state))

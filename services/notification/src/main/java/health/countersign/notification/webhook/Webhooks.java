@@ -27,13 +27,14 @@ import org.slf4j.LoggerFactory;
 public final class Webhooks {
     private static final long RETRY_MILLIS = 2_000;
     private static final long DENIED_MILLIS = 30_000;
-    private static final String NOT_CONFIGURED = "Webhooks are off. The operator of this service turns them on with the"
-            + " setting 'webhooks.organization', and the consortium's operator with"
-            + " './countersign topics create --rights'.";
+    private static final String NOT_CONFIGURED =
+            "Webhooks are disabled. To enable them, this service's operator must set"
+                    + " 'webhooks.organization', and the consortium's operator must run './countersign topics create"
+                    + " --rights'.";
     private static final String ACCESS_DENIED =
-            "Webhooks are off: Kafka does not let this service use %s. The consortium's"
-                    + " operator must run './countersign topics create --rights', and 'webhooks.organization' must be"
-                    + " the organization of this service's certificate.";
+            "Webhooks are disabled: Kafka denies this service access to the topic %s. The consortium's"
+                    + " operator must run './countersign topics create --rights', and 'webhooks.organization' must"
+                    + " match the organization in this service's certificate.";
     private static final Logger LOG = LoggerFactory.getLogger(Webhooks.class);
 
     private final WebhookContext shared;
@@ -76,12 +77,12 @@ public final class Webhooks {
         Gauge.builder(
                         "countersign.notification.webhooks.pending",
                         () -> dispatcher.map(Dispatcher::pending).orElse(0))
-                .description("deliveries that wait, on the replica that delivers")
+                .description("pending webhook deliveries, reported by the leader replica")
                 .register(platform.metrics());
         Gauge.builder(
                         "countersign.notification.webhooks.disabled",
                         () -> dispatcher.map(Dispatcher::disabled).orElse(0L))
-                .description("disabled subscriptions, on the replica that delivers")
+                .description("disabled webhook subscriptions, reported by the leader replica")
                 .register(platform.metrics());
         open(AccessPlan.subscriptions(shared.settings().organization().get().value()));
     }
@@ -106,7 +107,7 @@ public final class Webhooks {
     private void lead(SharedTable open) {
         if (!open.ended().isComplete()) {
             lastLoggedCode = "";
-            LOG.atInfo().log("this replica delivers the webhooks");
+            LOG.atInfo().log("this replica is now the leader for webhook delivery");
             dispatcher = Optional.of(new Dispatcher(shared, open, secret));
             dispatcher.get().start();
         }
@@ -140,11 +141,11 @@ public final class Webhooks {
     }
 
     private static Problem disabledProblem(String why) {
-        return Problem.of(501, "webhooks-off", "Webhooks are off", why);
+        return Problem.of(501, "webhooks-off", "Webhooks are disabled", why);
     }
 
     static Problem unavailable() {
-        return Problems.unavailable("The subscriptions cannot be read or written in Kafka. Try again later.")
+        return Problems.unavailable("The webhook subscription store in Kafka is unavailable. Try again later.")
                 .problem();
     }
 

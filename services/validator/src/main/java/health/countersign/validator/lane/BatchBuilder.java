@@ -94,7 +94,7 @@ final class BatchBuilder {
 
     private Optional<String> missingPrerequisite(OpenChange change) {
         if (groups.isIncomplete(change)) {
-            return Optional.of("a change of its group, which is not proposed");
+            return Optional.of("another change in its group, which has not been proposed");
         }
         boolean unmet = change.header().dependencies().stream()
                 .anyMatch(need -> !components.ledger().committed(need));
@@ -107,7 +107,7 @@ final class BatchBuilder {
         return components
                 .check()
                 .continuityViolation(change.inBatch(), components.ledger())
-                .map(condition -> "a different state of its card on the ledger: " + condition.wire());
+                .map(condition -> "its card to reach a different state on the ledger: " + condition.wire());
     }
 
     /** A batch that is being filled. */

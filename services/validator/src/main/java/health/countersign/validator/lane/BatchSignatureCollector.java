@@ -189,7 +189,7 @@ final class BatchSignatureCollector {
                 invalid.isEmpty() ? Set.of(assembled.sealedBy().get(0)) : invalid;
         offenders.forEach(offender -> {
             components.flight().drop(offender);
-            output.alarm("the ledger refused a batch signature; continuing without the one of " + offender);
+            output.alarm("the ledger refused a batch signature; continuing without the signature of " + offender);
         });
     }
 
@@ -262,7 +262,7 @@ final class BatchSignatureCollector {
             return;
         }
         if (seq > ledger.seq() + 1) {
-            output.alarm("missed batches before the committed one");
+            output.alarm("received a batch commit out of sequence; earlier batches were missed");
         }
         Optional<InFlightBatch> ours = components
                 .flight()

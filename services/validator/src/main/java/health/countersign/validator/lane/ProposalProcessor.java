@@ -217,7 +217,7 @@ final class ProposalProcessor {
         } else if (first.isPresent()) {
             if (!first.get().sameAs(received.answer())) {
                 output.violation("equivocation");
-                output.alarm("an organization gave two different answers to a change");
+                output.alarm("an organization sent two conflicting review responses for the same change");
             }
         } else if (validator.isValidResponse(received.answer(), change.header())) {
             OpenChange updated = change.with(received);

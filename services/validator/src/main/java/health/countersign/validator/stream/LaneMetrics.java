@@ -17,15 +17,16 @@ public final class LaneMetrics {
 
     public LaneMetrics(MeterRegistry registry) {
         this.registry = registry;
-        this.alarms = counter("countersign.validator.alarms", "events that honest members do not cause");
-        this.parked = counter("countersign.validator.parked", "ignored events, sent to the dead letters");
+        this.alarms = counter(
+                "countersign.validator.alarms", "alarms raised for events that correctly behaving members never cause");
+        this.parked = counter("countersign.validator.parked", "ignored events that were sent to the dead-letter topic");
     }
 
     void waiting(int lane, int changes) {
         waiting.computeIfAbsent(
                         lane,
                         each -> gauge(
-                                each, "countersign.validator.waiting", "endorsed changes waiting for their commit"))
+                                each, "countersign.validator.waiting", "endorsed changes waiting to be committed"))
                 .set(changes);
     }
 

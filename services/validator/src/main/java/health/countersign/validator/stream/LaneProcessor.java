@@ -111,7 +111,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
                 .addKeyValue("lane", lane)
                 .addKeyValue("seq", machine.ledger().seq())
                 .addKeyValue("waiting", machine.waiting())
-                .log("started to process a lane");
+                .log("started processing a lane");
     }
 
     /** Resets the lane's gauges, because the process that takes over the lane reports them from now on. */
@@ -266,7 +266,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
         LOG.atWarn()
                 .addKeyValue("source", source)
                 .addKeyValue("reason", reason)
-                .log("ignored an event and sent it to the dead letters");
+                .log("ignored an event and sent it to the dead-letter topic");
         byte[] value = record.value() == null ? new byte[0] : record.value();
         DeadLetter letter = DeadLetter.of(null, value, reason, source, "validator");
         context.forward(

@@ -79,7 +79,7 @@ public final class LaneStreams {
             current = localState.isCurrent();
         } catch (KafkaException e) {
             if (!authorizationMonitor.recordFailure(e)) {
-                LOG.atWarn().setCause(e).log("cannot reach Kafka; the lanes wait");
+                LOG.atWarn().setCause(e).log("cannot reach Kafka to start lane processing; retrying");
             }
             vertx.setTimer(RETRY_MILLIS, due -> scheduleRestart());
             return;
@@ -91,12 +91,12 @@ public final class LaneStreams {
         if (!closing) {
             KafkaStreams next = streamsFactory.apply(this::onTruncation);
             if (!current) {
-                LOG.atInfo().log("no recent local copy of the lanes' state; restoring it from Kafka");
+                LOG.atInfo().log("local lane state is missing or out of date; restoring it from Kafka");
                 next.cleanUp();
             }
             next.setUncaughtExceptionHandler(this::onThreadFailure);
             next.setStateListener((state, before) -> {
-                LOG.atInfo().addKeyValue("state", state).log("the state of the lanes' threads changed");
+                LOG.atInfo().addKeyValue("state", state).log("Kafka Streams state changed");
                 if (state == KafkaStreams.State.RUNNING) {
                     renew();
                 } else if (state == KafkaStreams.State.ERROR) {
@@ -115,7 +115,7 @@ public final class LaneStreams {
     private void renew() {
         runOrdered(() -> {
             if (isRunning() && !localState.renew()) {
-                LOG.atWarn().log("the lanes lost contact with Kafka for too long; restarting them");
+                LOG.atWarn().log("lane processing was disconnected from Kafka for too long; restarting it");
                 restart();
             }
         });
@@ -134,7 +134,7 @@ public final class LaneStreams {
     }
 
     private void restoreFromChangelog() {
-        LOG.atWarn().log("Kafka has lost the end of a log; restoring the lanes' state from what is left");
+        LOG.atWarn().log("detected log truncation in Kafka; restoring lane state from the remaining records");
         synchronized (this) {
             restoring = false;
         }
@@ -153,7 +153,7 @@ public final class LaneStreams {
         if (authorizationMonitor.recordFailure(failure)) {
             return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
         }
-        LOG.atError().setCause(failure).log("a thread of the lanes failed; replacing it");
+        LOG.atError().setCause(failure).log("a lane processing thread failed; replacing it");
         return StreamThreadExceptionResponse.REPLACE_THREAD;
     }
 
@@ -184,8 +184,8 @@ public final class LaneStreams {
     public Future<Void> running() {
         return isRunning()
                 ? Future.succeededFuture()
-                : Future.failedFuture("the lanes are "
-                        + current().map(lanes -> lanes.state().name()).orElse("waiting for Kafka"));
+                : Future.failedFuture("lane processing is not running (state: "
+                        + current().map(lanes -> lanes.state().name()).orElse("waiting for Kafka") + ")");
     }
 
     /** Commits, leaves the consumer group and releases the state directory. */
@@ -204,7 +204,7 @@ public final class LaneStreams {
         CloseOptions options = CloseOptions.timeout(CLOSE_TIMEOUT)
                 .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP);
         if (!lanes.close(options)) {
-            LOG.atWarn().log("the lanes did not shut down in time");
+            LOG.atWarn().log("timed out waiting for lane processing to shut down");
         }
     }
 

@@ -139,7 +139,7 @@ final class LocalStateValidator {
         if (read.isEmpty()) {
             return;
         }
-        LOG.atWarn().log("Kafka has lost the lanes' state; rebuilding it from the remaining events");
+        LOG.atWarn().log("lane state is missing from Kafka; rebuilding it from the remaining events");
         try {
             get(admin.alterConsumerGroupOffsets(
                             group,
@@ -147,7 +147,9 @@ final class LocalStateValidator {
                                     .collect(Collectors.toMap(lane -> lane, lane -> new OffsetAndMetadata(0))))
                     .all());
         } catch (UnknownMemberIdException e) {
-            LOG.atWarn().log("other validators are running; stop all validators, then start them again");
+            LOG.atWarn()
+                    .log("cannot reset consumer offsets while other validators are running;"
+                            + " stop all validators, then start them again");
         }
     }
 
@@ -157,7 +159,7 @@ final class LocalStateValidator {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof KafkaException cause ? cause : new KafkaException(e.getCause());
         } catch (TimeoutException e) {
-            throw new KafkaException("Kafka does not respond", e);
+            throw new KafkaException("timed out waiting for a response from Kafka", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptException(e);

@@ -39,7 +39,7 @@ final class MonotonicTime implements Time {
             while (!condition.get()) {
                 long remaining = deadline - milliseconds();
                 if (remaining <= 0) {
-                    throw new TimeoutException("the condition was not met in time");
+                    throw new TimeoutException("timed out waiting for a condition");
                 }
                 monitor.wait(remaining);
             }

@@ -58,7 +58,10 @@ record StreamsClientSupplier(Duration gather, Runnable onTruncation) implements 
         try {
             consumer.commitSync(next, TIMEOUT);
         } catch (KafkaException e) {
-            LOG.atInfo().setCause(e).log("could not note where a log ends; the next one finds out again");
+            LOG.atInfo()
+                    .setCause(e)
+                    .log("failed to commit offsets after log truncation;"
+                            + " the next partition owner will detect the truncation again");
         }
     }
 

@@ -34,7 +34,8 @@ public record StreamsSettings(
     public StreamsSettings {
         if (threads < 1 || standbys < 0 || commit.toMillis() < 1 || session.toMillis() < 1_000) {
             throw new IllegalArgumentException(
-                    "must have at least 1 thread, 0 standbys, 1ms of 'commit' and 1s of 'session'");
+                    "must have 'threads' of at least 1, 'standbys' of at least 0, 'commit' of at least"
+                            + " 1ms and 'session' of at least 1s");
         }
     }
 

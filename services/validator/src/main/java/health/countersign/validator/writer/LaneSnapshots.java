@@ -70,7 +70,8 @@ final class LaneSnapshots implements AutoCloseable {
             }
             LOG.atWarn()
                     .setCause(e)
-                    .log("the local copy of the lanes is damaged; reading them again from their genesis");
+                    .log("the local lane snapshots are corrupt; rereading the lanes from their genesis"
+                            + " transactions");
             RocksDB.destroyDB(directory.toString(), options);
             return RocksDB.open(options, directory.toString());
         }
@@ -118,7 +119,7 @@ final class LaneSnapshots implements AutoCloseable {
         lock.readLock().lock();
         try {
             if (closed) {
-                throw new IllegalStateException("the lanes are closed");
+                throw new IllegalStateException("the lane snapshot store is closed");
             }
             return work.run();
         } catch (RocksDBException e) {
@@ -130,7 +131,7 @@ final class LaneSnapshots implements AutoCloseable {
 
     private static UncheckedIOException failure(Path directory, Exception cause) {
         return new UncheckedIOException(new IOException(
-                "the local copy of the lanes in %s failed: %s".formatted(directory, cause.getMessage()), cause));
+                "failed to access the lane snapshots in %s: %s".formatted(directory, cause.getMessage()), cause));
     }
 
     private static byte[] utf8(String text) {

@@ -118,7 +118,7 @@ public final class LedgerWriter {
     }
 
     private Future<Boolean> resetAndReadOutcomes(String group) {
-        LOG.atWarn().log("the Kafka topics were created anew; reading the lanes again from their genesis");
+        LOG.atWarn().log("the Kafka topics were recreated; rereading the lanes from their genesis transactions");
         return reader.close()
                 .compose(v -> vertx.executeBlocking(Executors.callable(verifiedLanes::reset)))
                 .compose(v -> readOutcomes(group));

@@ -79,7 +79,7 @@ final class TransactionSender {
     /** Stops posting. Another process will observe the outcome of anything already sent. */
     void abandon() {
         vertx.cancelTimer(timer);
-        outcome.tryFail("the writer was closed");
+        outcome.tryFail("the ledger writer was closed");
     }
 
     private void end(Optional<LedgerRefused> refusal) {
@@ -117,7 +117,7 @@ final class TransactionSender {
                 .addKeyValue("sent", sent)
                 .addKeyValue("seconds", elapsed.toSeconds())
                 .addKeyValue("failure", failure.getClass().getSimpleName())
-                .log("the outcome of a transaction is unknown; asking the ledger again");
+                .log("the outcome of a transaction is unknown; querying the ledger again");
         retryAfter(pauseMillis(sent));
     }
 

@@ -97,7 +97,7 @@ final class VerifiedLane {
                             "fault",
                             verdict.violation()
                                     .map(violation -> violation.code())
-                                    .orElse("some of its changes"))
+                                    .orElse("one or more of its changes are invalid"))
                     .log("a committed transaction failed verification, although members signed it");
         }
         recordStep(
@@ -145,7 +145,7 @@ final class VerifiedLane {
                     .map(EndorsedChange::proposal)
                     .toList();
         } catch (MalformedException e) {
-            throw new IllegalStateException("a verified batch cannot be read", e);
+            throw new IllegalStateException("failed to parse a batch that was already verified", e);
         }
     }
 

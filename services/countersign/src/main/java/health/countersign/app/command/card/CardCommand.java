@@ -11,17 +11,17 @@ import picocli.CommandLine.Option;
 @Command(
         name = "card",
         description = {
-            "Shows a patient's record as an organization may read it.",
-            "It has allergies, medicines, problems, results and claims, who recorded them, and what waits for other "
-                    + "organizations or was refused."
+            "Shows a patient's record, limited to what the organization may read.",
+            "The output lists allergies, medicines, problems, results and claims, and who recorded them."
+                    + " It also lists changes that were refused or are waiting for other organizations."
         },
         footer = {
-            "  countersign card --patient 'Miller 1980-02-03'  as hospital-a",
+            "  countersign card --patient 'Miller 1980-02-03' --as hospital-a",
             "  countersign card 6f1c2f0e-… --as insurer --json"
         },
         exitCodeList = {
             "0:The record was shown.",
-            "1:This organization has no such card, or nobody or several people were found.",
+            "1:The organization has no such card, or the search did not match exactly one patient.",
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })
@@ -29,7 +29,7 @@ public final class CardCommand extends ConsoleCommand {
     @Mixin
     private RecordOptions record;
 
-    @Option(names = "--all", description = "List also what is over or old, and not only count it.")
+    @Option(names = "--all", description = "List inactive and older entries instead of only counting them.")
     private boolean all;
 
     @Override

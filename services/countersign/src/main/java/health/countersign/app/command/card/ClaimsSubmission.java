@@ -68,7 +68,8 @@ record ClaimsSubmission(Console console, CallerOptions caller, Duration timeout,
     private int send(Gateway gateway, Path file) {
         Response reply = postAndAwait(gateway, read(file));
         if (reply.status() == 404) {
-            throw CommandFailure.usage(gateway.address + " takes no claims: --url must be the address of a gateway");
+            throw CommandFailure.usage(
+                    gateway.address + " does not accept claims; --url must be the address of a gateway");
         }
         console.line(file.toString());
         if (!reply.isSuccess()) {
@@ -131,7 +132,7 @@ record ClaimsSubmission(Console console, CallerOptions caller, Duration timeout,
     private static Buffer read(Path file) {
         try {
             if (Files.size(file) > MAX_BYTES) {
-                throw CommandFailure.usage(file + " has more than 10 MB: split it");
+                throw CommandFailure.usage(file + " exceeds the limit of 10 MB; split it into smaller files");
             }
             return Buffer.buffer(Files.readAllBytes(file));
         } catch (IOException unreadable) {
@@ -146,7 +147,8 @@ record ClaimsSubmission(Console console, CallerOptions caller, Duration timeout,
                 Files.createDirectories(folder);
                 Files.writeString(target, texts.getString(kind));
             } catch (IOException unwritable) {
-                throw CommandFailure.usage("the claims are sent, but " + target + " cannot be written", unwritable);
+                throw CommandFailure.usage(
+                        "the claims were sent, but the response file " + target + " could not be written", unwritable);
             }
             console.line("  wrote " + target);
         }
@@ -180,7 +182,7 @@ record ClaimsSubmission(Console console, CallerOptions caller, Duration timeout,
             return new AddressFile(folder).read();
         } catch (IOException | IllegalArgumentException failure) {
             throw CommandFailure.unreachable(
-                    "claims go to a gateway, and none was started in %s: name one with --url".formatted(folder),
+                    "claims require a gateway, but none was started in %s; specify one with --url".formatted(folder),
                     failure);
         }
     }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code countersign erasure}: erases a section or a card once all of its holders agree. */
 @Command(
         name = "erasure",
-        description = "Erases a section or a whole card, when all who hold it agree.",
+        description = "Erases a section or a whole card once all of its holders agree.",
         footer = {
             "  countersign erasure propose 6f1c2f0e-… --section medical",
             "  countersign erasure list",
@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             ErasureStatusCommand.class
         })
 public final class ErasureCommand extends CommandGroup {
-    static final String REFUSED = "1:The service refused.";
+    static final String REFUSED = "1:The service rejected the request.";
     static final String USAGE = "2:Invalid usage.";
     static final String UNREACHABLE = "3:Cannot reach the service.";
 
@@ -52,23 +52,23 @@ public final class ErasureCommand extends CommandGroup {
     @Command(
             name = "propose",
             description = {
-                "Asks all who hold a section or a card to erase it.",
-                "They have 30 days to answer. One refusal ends it.",
-                "Each linked card of the same person gets an erasure of its own."
+                "Asks all holders of a section or card to erase it.",
+                "The holders have 30 days to respond. A single refusal rejects the erasure.",
+                "A separate erasure is proposed for each linked card of the same person."
             },
             footer = {
                 "  countersign erasure propose 6f1c2f0e-… --section medical",
                 "  countersign erasure propose 6f1c2f0e-… --whole-card"
             },
-            exitCodeList = {"0:It is proposed.", REFUSED, USAGE, UNREACHABLE})
+            exitCodeList = {"0:The erasure was proposed.", REFUSED, USAGE, UNREACHABLE})
     static final class Propose extends ServiceCommand {
-        @Parameters(paramLabel = "CARD", description = "Id of the card.")
+        @Parameters(paramLabel = "CARD", description = "ID of the card.")
         private String card;
 
         @Option(names = "--section", paramLabel = "SECTION", description = "Section to erase.")
         private String section;
 
-        @Option(names = "--whole-card", description = "Erase all sections. The card takes no changes afterwards.")
+        @Option(names = "--whole-card", description = "Erase all sections. The card cannot be changed afterward.")
         private boolean wholeCard;
 
         @Override
@@ -80,14 +80,15 @@ public final class ErasureCommand extends CommandGroup {
             String change = response.getString("change");
             console.line("proposed the erasure " + change);
             LinkedErasureText.lines(response).forEach(console::line);
-            console.line("next: each of the other holders approves or refuses it. This shows their answers:");
+            console.line("next: each of the other holders must approve or refuse the erasure."
+                    + " To see their responses, run:");
             console.line("  " + caller.appendTo(ShellCommand.of("erasure", "status", change)));
             return ExitCode.OK;
         }
 
         private JsonObject body() {
             if (wholeCard == (section != null)) {
-                throw CommandFailure.usage("name either a --section or the --whole-card");
+                throw CommandFailure.usage("specify either --section or --whole-card");
             }
             if (wholeCard) {
                 return JsonObject.of("wholeCard", true);
@@ -97,7 +98,7 @@ public final class ErasureCommand extends CommandGroup {
                     List.of(section),
                     Stream.of(Section.values()).map(Section::wire).toList());
             if (section.equals(Section.IDENTITY.wire())) {
-                throw CommandFailure.usage("the section identity is erased only with the --whole-card");
+                throw CommandFailure.usage("the identity section can be erased only with --whole-card");
             }
             return JsonObject.of("section", section);
         }
@@ -106,7 +107,7 @@ public final class ErasureCommand extends CommandGroup {
     /** {@code countersign erasure list}. */
     @Command(
             name = "list",
-            description = "Shows the erasures that are not decided.",
+            description = "Lists pending erasures.",
             footer = "  countersign erasure list --dir data",
             exitCodeList = {"0:Success.", REFUSED, USAGE, UNREACHABLE})
     static final class ListUndecided extends ServiceCommand {
@@ -115,7 +116,7 @@ public final class ErasureCommand extends CommandGroup {
             List<JsonObject> reports = StatusFormatter.objects(
                     caller.call(api -> api.get("/v1/erasures")).json().getJsonArray("erasures"));
             if (reports.isEmpty()) {
-                console.line("no erasure waits");
+                console.line("no pending erasures");
             }
             for (JsonObject each : reports) {
                 ErasureReport report = new ErasureReport(each);
@@ -131,13 +132,13 @@ public final class ErasureCommand extends CommandGroup {
     @Command(
             name = "approve",
             description = {
-                "Agrees to an erasure, in the name of your organization.",
-                "When all holders have agreed, it cannot be undone."
+                "Approves an erasure on behalf of your organization.",
+                "Once all holders have approved, the erasure cannot be undone."
             },
             footer = "  countersign erasure approve 81dadf9d…",
-            exitCodeList = {"0:It is approved.", REFUSED, USAGE, UNREACHABLE})
+            exitCodeList = {"0:The erasure was approved.", REFUSED, USAGE, UNREACHABLE})
     static final class Approve extends ServiceCommand {
-        @Parameters(paramLabel = "CHANGE", description = "Id of the erasure.")
+        @Parameters(paramLabel = "CHANGE", description = "Change ID of the erasure.")
         private String change;
 
         @Override
@@ -146,9 +147,10 @@ public final class ErasureCommand extends CommandGroup {
             ErasureReport report = ErasureReport.fetch(caller, id, 0);
             sendAnswer(caller, id, JsonObject.of("approve", true));
             console.line("approved the erasure of " + report.subject());
-            console.line("When all of %s have agreed, each destroys every entry there, with all its versions and keys. "
+            console.line(("Once all holders (%s) have approved, each of them destroys all affected entries,"
+                                    + " including all versions and keys. ")
                             .formatted(String.join(", ", report.holders()))
-                    + "That cannot be undone.");
+                    + "This cannot be undone.");
             report.linkedCards().forEach(console::line);
             return ExitCode.OK;
         }
@@ -157,18 +159,19 @@ public final class ErasureCommand extends CommandGroup {
     /** {@code countersign erasure refuse}. */
     @Command(
             name = "refuse",
-            description = "Ends an erasure, because your organization must keep what it would erase.",
+            description = "Refuses an erasure because your organization must retain the data.",
             footer = "  countersign erasure refuse 81dadf9d… --keep-until 2036-12-31",
-            exitCodeList = {"0:It is refused.", REFUSED, USAGE, UNREACHABLE})
+            exitCodeList = {"0:The erasure was refused.", REFUSED, USAGE, UNREACHABLE})
     static final class Refuse extends ServiceCommand {
-        @Parameters(paramLabel = "CHANGE", description = "Id of the erasure.")
+        @Parameters(paramLabel = "CHANGE", description = "Change ID of the erasure.")
         private String change;
 
         @Option(
                 names = "--keep-until",
                 paramLabel = "DATE",
                 required = true,
-                description = "Until when you must keep it, as YYYY-MM-DD. The other holders are told.")
+                description = "Date until which you must retain the data, as YYYY-MM-DD."
+                        + " The other holders can see this date.")
         private String keepUntil;
 
         @Override
@@ -177,7 +180,8 @@ public final class ErasureCommand extends CommandGroup {
             LocalDate date = date();
             ErasureReport report = ErasureReport.fetch(caller, id, 0);
             sendAnswer(caller, id, JsonObject.of("keepUntil", date.toString()));
-            console.line("refused the erasure of %s: it must be kept until %s".formatted(report.subject(), date));
+            console.line(
+                    "refused the erasure of %s: the data must be retained until %s".formatted(report.subject(), date));
             return ExitCode.OK;
         }
 
@@ -186,7 +190,9 @@ public final class ErasureCommand extends CommandGroup {
                 return LocalDate.parse(keepUntil);
             } catch (DateTimeParseException invalid) {
                 throw CommandFailure.usage(
-                        "--keep-until: '%s' is no date such as 2036-12-31".formatted(keepUntil), invalid);
+                        "--keep-until: '%s' is not a valid date; use YYYY-MM-DD, such as 2036-12-31"
+                                .formatted(keepUntil),
+                        invalid);
             }
         }
     }

@@ -17,7 +17,7 @@ record ErasureReport(JsonObject report) {
         JsonObject report = caller.call(api -> api.get("/v1/proposals/" + change.hex(), Duration.ofSeconds(seconds)))
                 .json();
         if (!report.containsKey("erasure")) {
-            throw CommandFailure.usage("the change %s is no erasure".formatted(change.hex()));
+            throw CommandFailure.usage("change %s is not an erasure".formatted(change.hex()));
         }
         return new ErasureReport(report);
     }
@@ -38,7 +38,7 @@ record ErasureReport(JsonObject report) {
     String subject() {
         return erasure().getBoolean("wholeCard")
                 ? "the whole card " + report.getString("card")
-                : "the section %s of the card %s".formatted(report.getString("section"), report.getString("card"));
+                : "the %s section of card %s".formatted(report.getString("section"), report.getString("card"));
     }
 
     /** Returns the lines that describe the scope and state of the erasure. */
@@ -66,15 +66,15 @@ record ErasureReport(JsonObject report) {
     String answer(String holder) {
         String date = erasure().getJsonObject("keepUntil", JsonObject.of()).getString(holder);
         if (date != null) {
-            return "refused: must keep it until " + date;
+            return "refused: must retain the data until " + date;
         }
         if (findByHolder(holder, report.getJsonArray("refusals")).isPresent()) {
             return "refused";
         }
         if (holder.equals(report.getString("author"))) {
-            return "proposed it";
+            return "proposed the erasure";
         }
-        return findByHolder(holder, report.getJsonArray("approvals")).isPresent() ? "approved" : "has not answered";
+        return findByHolder(holder, report.getJsonArray("approvals")).isPresent() ? "approved" : "has not responded";
     }
 
     /** Returns the signature of a holder's erasure receipt as the service reported it, without verifying it. */

@@ -25,16 +25,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "status",
         description = {
-            "Shows the answers to an erasure, and who has erased.",
-            "The signature of each receipt is verified, starting from your consortium.json."
+            "Shows each holder's response to an erasure, and which holders have erased the data.",
+            "The signature of each erasure receipt is verified, with your consortium.json as the root of trust."
         },
         footer = "  countersign erasure status 81dadf9d… --wait 60",
         exitCodeList = {
-            "0:It is committed, and every holder has signed a receipt.",
-            "1:It was refused or has expired, or a receipt is false or will not come.",
+            "0:The erasure is committed, and every holder has signed a receipt.",
+            "1:The erasure was refused or has expired, a receipt is invalid, or a holder left the"
+                    + " consortium without signing a receipt.",
             "2:Invalid usage.",
             "3:Cannot reach the service.",
-            "4:Answers or receipts are still missing."
+            "4:Some responses or receipts are still missing."
         })
 final class ErasureStatusCommand extends ServiceCommand {
     private static final int MAX_REQUEST_SECONDS = 20;
@@ -42,10 +43,10 @@ final class ErasureStatusCommand extends ServiceCommand {
 
     /** The state of a holder's erasure receipt. */
     private enum ReceiptState {
-        VERIFIED("has erased, receipt verified"),
-        FALSE("ITS RECEIPT DOES NOT VERIFY"),
+        VERIFIED("data erased, receipt verified"),
+        FALSE("INVALID RECEIPT SIGNATURE"),
         MISSING("no receipt yet"),
-        GONE("has left the consortium without a receipt");
+        GONE("left the consortium without signing a receipt");
 
         private final String words;
 
@@ -54,7 +55,7 @@ final class ErasureStatusCommand extends ServiceCommand {
         }
     }
 
-    @Parameters(paramLabel = "CHANGE", description = "Id of the erasure.")
+    @Parameters(paramLabel = "CHANGE", description = "Change ID of the erasure.")
     private String change;
 
     @Option(

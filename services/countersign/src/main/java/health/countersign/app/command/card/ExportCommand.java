@@ -39,10 +39,10 @@ import picocli.CommandLine.Option;
         name = "export",
         description = {
             "Writes a pack that can be verified without network access.",
-            "A pack has all lanes from the ledger's API, the consortium file, and the contents of the "
-                    + "given cards that an organization may read. Verify it with 'verify --pack' or with "
-                    + "infra/verify/Verify.java.",
-            "Contents in a pack are not encrypted. Protect it as you protect medical records."
+            "A pack contains all lanes from the ledger API, the consortium file, and the contents of the"
+                    + " given cards, limited to what the organization may read."
+                    + " Verify it with 'verify --pack' or with infra/verify/Verify.java.",
+            "The contents of a pack are not encrypted. Protect the file like any other medical record."
         },
         footer = {
             "  countersign export --tendermint http://127.0.0.1:26657 --out cards.zip",
@@ -52,7 +52,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:The pack was written.",
-            "1:This organization has no such card, or the ledger has none of the lanes.",
+            "1:The organization has no such card, or the ledger contains none of the consortium's lanes.",
             "2:Invalid usage, or the file cannot be written.",
             "3:Cannot reach the service or the ledger."
         })
@@ -63,7 +63,7 @@ public final class ExportCommand extends ServiceCommand {
     @Option(
             names = "--card",
             paramLabel = "ID",
-            description = "Include the contents of this card and of the cards linked with it. May be repeated.")
+            description = "Include the contents of this card and its linked cards. May be repeated.")
     private List<String> cards = List.of();
 
     @Option(
@@ -76,9 +76,9 @@ public final class ExportCommand extends ServiceCommand {
     @Option(
             names = "--tendermint",
             paramLabel = "URL",
-            description = "Address of Tendermint's RPC on a ledger node, usually port 26657. The pack then proves that "
-                    + "the nodes committed each transaction. Required if the consortium file names the ledger's "
-                    + "chain.")
+            description = "Tendermint RPC address of a ledger node, usually on port 26657. With it, the pack"
+                    + " includes proof that the nodes committed each transaction."
+                    + " Required if the consortium file specifies the ledger's chain.")
     private URI tendermint;
 
     @Override
@@ -90,7 +90,7 @@ public final class ExportCommand extends ServiceCommand {
         checkChain(consortium);
         Path folder = out.toAbsolutePath().getParent();
         if (Files.isDirectory(out) || !Files.isDirectory(folder)) {
-            throw CommandFailure.usage("%s cannot be written: choose a file in an existing directory".formatted(out));
+            throw CommandFailure.usage("cannot write %s; choose a file in an existing directory".formatted(out));
         }
         if (Files.isRegularFile(out) && !PackWriter.canReplace(out)) {
             throw CommandFailure.usage("%s exists and is not a pack: choose another file".formatted(out));
@@ -102,7 +102,7 @@ public final class ExportCommand extends ServiceCommand {
             exportLanes(vertx, export, consortium, api);
             pack.finish(file);
         } catch (IOException unwritable) {
-            throw CommandFailure.usage("%s cannot be written".formatted(out), unwritable);
+            throw CommandFailure.usage("cannot write the pack %s".formatted(out), unwritable);
         } finally {
             vertx.close().await();
         }
@@ -112,12 +112,13 @@ public final class ExportCommand extends ServiceCommand {
 
     private void checkChain(Consortium consortium) {
         if (tendermint != null && consortium.chain().isEmpty()) {
-            throw CommandFailure.usage("--tendermint cannot be used: the consortium file names no chain");
+            throw CommandFailure.usage(
+                    "--tendermint cannot be used because the consortium file does not specify a chain");
         }
         if (tendermint == null && consortium.chain().isPresent()) {
             Console.of(spec)
-                    .note("without --tendermint the pack cannot prove that the ledger's nodes committed its"
-                            + " transactions, and its verification will fail");
+                    .note("without --tendermint, the pack will fail verification because it lacks proof"
+                            + " that the ledger nodes committed its transactions");
         }
     }
 
@@ -151,7 +152,7 @@ public final class ExportCommand extends ServiceCommand {
             throw new CommandFailure(ExitCode.NO, refused.getMessage(), refused);
         } catch (MalformedException malformed) {
             throw CommandFailure.unreachable(
-                    "%s did not respond as a Countersign service does: %s".formatted(service, malformed.getMessage()),
+                    "%s did not return a valid Countersign response: %s".formatted(service, malformed.getMessage()),
                     malformed);
         }
     }
@@ -165,8 +166,8 @@ public final class ExportCommand extends ServiceCommand {
             BlockScanner.Range range = new BlockScanner(ledger)
                     .range(consortium.lanes())
                     .await()
-                    .orElseThrow(() ->
-                            CommandFailure.no("the ledger at %s has none of the consortium's lanes".formatted(api)));
+                    .orElseThrow(() -> CommandFailure.no(
+                            "the ledger at %s contains none of the consortium's lanes".formatted(api)));
             try (ProgressReporter progress = Console.of(spec).progress("blocks read", range.blocks())) {
                 long transactions = export.addLanes(consortium.lanes(), ledger, range, progress::stepTo);
                 Console.of(spec)
@@ -175,7 +176,7 @@ public final class ExportCommand extends ServiceCommand {
             }
         } catch (LedgerException unreachable) {
             throw CommandFailure.unreachable(
-                    "the ledger at %s cannot be read: %s".formatted(api, unreachable.getMessage()), unreachable);
+                    "cannot read the ledger at %s: %s".formatted(api, unreachable.getMessage()), unreachable);
         } finally {
             ledger.close();
         }

@@ -24,39 +24,43 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "handover",
         description = {
-            "Gives a card other parties, such as the hospital to which a patient goes.",
-            "Those who are its parties now approve that, as they do a change of the patient's identity.",
-            "Cards that are linked with it are handed over too. The command waits for all of them."
+            "Changes the parties of a card, for example when a patient moves to another hospital.",
+            "The current parties must approve the handover, as they would approve a change to the"
+                    + " patient's identity.",
+            "Linked cards are handed over too. The command waits for the outcome of every handover."
         },
         footer = {
             "  countersign handover 6f1c2f0e-… --add hospice --history --reason moved",
             "  countersign handover 6f1c2f0e-… --add insurer-b --remove insurer"
         },
         exitCodeList = {
-            "0:The card, and each linked card that could be handed over, has the new parties.",
-            "1:A change was refused, or has expired.",
+            "0:The card and every linked card that could be handed over have the new parties.",
+            "1:A change was refused or has expired.",
             "2:Invalid usage.",
             "3:Cannot reach the service.",
-            "4:No decision within the given time."
+            "4:Timed out waiting for a decision."
         })
 public final class HandoverCommand extends ServiceCommand {
 
-    @Parameters(paramLabel = "CARD", description = "Id of the card.")
+    @Parameters(paramLabel = "CARD", description = "ID of the card.")
     private String card;
 
-    @Option(names = "--add", paramLabel = "ID", split = ",", description = "Members who become parties.")
+    @Option(names = "--add", paramLabel = "ID", split = ",", description = "Members to add as parties.")
     private List<String> added = new ArrayList<>();
 
-    @Option(names = "--remove", paramLabel = "ID", split = ",", description = "Parties who are none afterwards.")
+    @Option(names = "--remove", paramLabel = "ID", split = ",", description = "Parties to remove from the card.")
     private List<String> removed = new ArrayList<>();
 
     @Option(
             names = "--history",
-            description =
-                    "Let all parties read what was written before. Default: who the patient is, and what follows.")
+            description = "Let all parties read the card's earlier entries."
+                    + " By default, new parties can read only the patient's identity and later changes.")
     private boolean history;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for the card's history.")
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "Reason for the handover, recorded in the card's history.")
     private String reason = "handed over";
 
     @Option(
@@ -68,7 +72,7 @@ public final class HandoverCommand extends ServiceCommand {
     @Override
     protected int run(Console console) {
         if (added.isEmpty() && removed.isEmpty() && !history) {
-            throw CommandFailure.usage("name the parties to --add or to --remove");
+            throw CommandFailure.usage("specify the parties to change with --add or --remove");
         }
         String path = "/v1/cards/" + caller.card(card);
         Set<String> parties = newParties(path);

@@ -24,7 +24,7 @@ record HandoverReport(Console console, Function<String, JsonObject> awaitOutcome
     int print(JsonObject accepted, Collection<String> parties) {
         list(accepted, "warnings").forEach(warning -> console.line("warning: " + warning.getString("message")));
         List<Integer> exits = new ArrayList<>();
-        exits.add(print(accepted, "", "the parties of the card are " + String.join(", ", parties)));
+        exits.add(print(accepted, "", "the parties of the card are now " + String.join(", ", parties)));
         for (JsonObject linked : list(accepted, "linkedChanges")) {
             exits.add(print(linked, "linked card %s: ".formatted(linked.getString("card")), "handed over too"));
         }
@@ -46,7 +46,8 @@ record HandoverReport(Console console, Function<String, JsonObject> awaitOutcome
             console.line("%s%s: %s".formatted(prefix, state, reason));
             return ExitCode.NO;
         }
-        console.line("%snot decided yet: /v1/proposals/%s tells more".formatted(prefix, report.getString("change")));
+        console.line("%snot decided yet: see /v1/proposals/%s for the current status"
+                .formatted(prefix, report.getString("change")));
         return ExitCode.NOT_YET;
     }
 

@@ -10,14 +10,14 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "history",
         description = {
-            "Shows every change of a patient's record, the oldest first.",
-            "Each change is shown with what it added or changed, who made it and when, who countersigned or "
-                    + "refused it, and its lane and transaction on the ledger."
+            "Shows every change to a patient's record, oldest first.",
+            "For each change, the output shows the added or modified entries, the author and time, who"
+                    + " countersigned or refused it, and its lane and transaction on the ledger."
         },
         footer = {"  countersign history --patient Miller", "  countersign history 6f1c2f0e-… --as clinic --json"},
         exitCodeList = {
             "0:The history was shown.",
-            "1:This organization has no such card, or nobody or several people were found.",
+            "1:The organization has no such card, or the search did not match exactly one patient.",
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })

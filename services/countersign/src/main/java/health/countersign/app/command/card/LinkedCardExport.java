@@ -51,15 +51,15 @@ record LinkedCardExport(
             if (!NOT_AVAILABLE.contains(refused.problem().status())) {
                 throw refused;
             }
-            console.line(("warning: the pack lacks the linked card %s, which is not available to this organization."
-                            + " Ask one of its parties to export it.")
+            console.line(("warning: the pack omits linked card %s, which is not available to this organization."
+                            + " Ask one of that card's parties to export it.")
                     .formatted(card));
             return Optional.empty();
         }
     }
 
     private void report(CardId card, FetchedContents contents) {
-        console.line("card %s: %,d contents, %,d closed to this organization"
+        console.line("card %s: %,d changes exported with content, %,d not readable by this organization"
                 .formatted(card, contents.contents().size(), contents.closed()));
         contents.linked().forEach(other -> console.line("  linked with card " + other));
         contents.warnings().forEach(warning -> console.line("  warning: " + warning));

@@ -23,22 +23,22 @@ final class LinkedErasureText {
 
     private static String state(JsonObject linked) {
         return switch (linked.getString("state")) {
-            case "erased" -> "erased by " + linked.getString("change");
-            case "proposed" -> "not erased yet; its holders must also approve " + linked.getString("change");
+            case "erased" -> "erased by change " + linked.getString("change");
+            case "proposed" -> "not erased yet; its holders must also approve erasure " + linked.getString("change");
             case "nothing-to-erase" -> "nothing to erase";
             default ->
-                "NOT ERASED. "
-                        + linked.getString("detail", "No erasure of it is open.")
-                        + " Propose its erasure at an organization that writes it.";
+                "NOT ERASED. " + linked.getString("detail", "No erasure is pending for this card.")
+                        + " Propose its erasure through an organization that can write to it.";
         };
     }
 
     private static String warning(String flag) {
         return switch (flag) {
             case "linked-card-unavailable" ->
-                "a linked card is not available here. Ask one of its parties to propose its erasure.";
+                "a linked card is not available to this organization."
+                        + " Ask one of that card's parties to propose its erasure.";
             case "link-unconfirmed", "link-contradictory" ->
-                "a card is linked although its patient details contradict this one. Review the link.";
+                "a linked card has patient details that contradict this card. Review the link.";
             case "possibly-same-person" -> "another card may belong to this person. Review the possible duplicates.";
             default -> flag;
         };

@@ -20,16 +20,18 @@ final class RecordOptions {
     @Mixin
     private CallerOptions caller;
 
-    @Parameters(paramLabel = "CARD", arity = "0..1", description = "Id of the card.")
+    @Parameters(paramLabel = "CARD", arity = "0..1", description = "ID of the card.")
     private String card;
 
     @Option(
             names = "--patient",
             paramLabel = "TEXT",
-            description = "Find the card by name, birth date or number, such as 'Miller 1980-02-03'.")
+            description = "Find the card by patient name, birth date or identifier, such as 'Miller 1980-02-03'.")
     private String patient;
 
-    @Option(names = "--json", description = "Print the service's response, with the contents of the entries.")
+    @Option(
+            names = "--json",
+            description = "Print the service's response as JSON, including the contents of the entries.")
     private boolean json;
 
     /**
@@ -40,7 +42,7 @@ final class RecordOptions {
      */
     int show(CommandSpec spec, String path, BiConsumer<PatientChart, TwoColumnLayout> formatter) {
         if ((card == null) == (patient == null)) {
-            throw CommandFailure.usage("name either a card or a --patient");
+            throw CommandFailure.usage("specify either a card ID or --patient");
         }
         Console console = Console.of(spec);
         String id = card == null ? PatientLookup.findCard(this::fetchJson, patient) : caller.card(card);

@@ -35,14 +35,16 @@ import picocli.CommandLine.Parameters;
         name = "submit",
         description = {
             "Submits FHIR resources to a card and waits for the outcome.",
-            "A file with one resource, or with several of one section, becomes one change, on the card of the "
-                    + "person whom it is about. A Patient who has no card opens one.",
-            "Bundles, NDJSON files and folders are sent whole, to the cards that the patients have or to "
-                    + "new ones. Each entry is submitted by an organization that writes its section, or, with "
-                    + "--as, by the one that you name. Run the same command again after an interruption, or every "
-                    + "night: nothing is sent twice, and what has changed becomes the next version.",
-            "X12 837 files go to the gateway of the billing office, or to the one at --url. Each claim is listed "
-                    + "with what became of it. The same file again has no second effect."
+            "A file with one resource, or with several resources of the same section, becomes a single"
+                    + " change to the patient's card. A Patient resource creates a new card if the patient has"
+                    + " none.",
+            "Bundles, NDJSON files and folders are imported in full, into the patients' existing cards"
+                    + " or into new cards. Each entry is submitted by an organization that can write its section,"
+                    + " or by the organization given with --as. You can rerun the same command after an"
+                    + " interruption, or every night: nothing is submitted twice, and a changed resource becomes a"
+                    + " new version.",
+            "X12 837 files are sent to the billing office's gateway, or to the gateway at --url. The"
+                    + " output lists the outcome of each claim. Sending the same file again has no further effect."
         },
         footer = {
             "  countersign submit patient.json",
@@ -57,32 +59,35 @@ import picocli.CommandLine.Parameters;
             "1:Refused, rejected, expired, or not sent. The reasons are printed.",
             "2:Invalid usage.",
             "3:Cannot reach a service.",
-            "4:No decision within --wait, or a claim waits for its patient or visit."
+            "4:Timed out waiting for a decision (see --wait), or a claim is waiting for its patient or visit."
         })
 public final class SubmitCommand extends ServiceCommand {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
-            description =
-                    "FHIR R4 as JSON, NDJSON or XML, also gzipped: resources, bundles of any type, or folders. Use - "
-                            + "to read standard input. Or X12 837P and 837I files.")
+            description = "FHIR R4 resources or bundles of any type (JSON, NDJSON or XML, optionally gzipped),"
+                    + " folders of such files, or X12 837P and 837I files."
+                    + " Use - to read FHIR from standard input.")
     private List<Path> files;
 
-    @Option(names = "--card", paramLabel = "CARD", description = "Id of the card. Default: that of each person.")
+    @Option(
+            names = "--card",
+            paramLabel = "CARD",
+            description = "ID of the target card. Default: each patient's own card.")
     private String card;
 
     @Option(
             names = "--reason",
             paramLabel = "TEXT",
-            description = "Reason for the change, for those who may read it.",
+            description = "Reason for the change, visible to organizations that may read the change.",
             defaultValue = "")
     private String reason;
 
     @Option(
             names = "--base",
             paramLabel = "ENTRY=CHANGE",
-            description = "For a correction: the entry, such as Observation/7, and the id of the change that it was "
-                    + "last in. May be repeated.")
+            description = "For a correction: the entry, such as Observation/7, and the ID of the change that"
+                    + " last wrote it. May be repeated.")
     private Map<String, String> bases = new TreeMap<>();
 
     @Option(
@@ -98,14 +103,14 @@ public final class SubmitCommand extends ServiceCommand {
     @Option(
             names = "--answers",
             paramLabel = "DIR",
-            description = "For X12: folder for the 999, the 277CA and, once an insurer has answered, the 835.")
+            description = "For X12: directory in which to save the 999, the 277CA and, once an insurer has"
+                    + " responded, the 835.")
     private Path answers;
 
     @Option(
             names = "--new-registration",
-            description =
-                    "Declare that the data was collected anew, so that it is accepted even if the same patient or "
-                            + "entries were erased. Never use it in a recurring import.")
+            description = "Declare that the data was newly collected, so that it is accepted even if the same"
+                    + " patient or entries were erased. Never use this option in a recurring import.")
     private boolean newRegistration;
 
     @Override
@@ -139,11 +144,11 @@ public final class SubmitCommand extends ServiceCommand {
         for (Path file : files) {
             if (!ClaimsSubmission.isX12(file)) {
                 throw CommandFailure.usage(
-                        file + " is no X12 file that can be read: send claims apart from FHIR files");
+                        file + " is not a readable X12 file; submit X12 claims and FHIR files separately");
             }
         }
         if (card != null || !bases.isEmpty() || !reason.isEmpty() || newRegistration) {
-            throw CommandFailure.usage("--card, --base and --reason are not for X12 files, nor is --new-registration");
+            throw CommandFailure.usage("--card, --base, --reason and --new-registration cannot be used with X12 files");
         }
         Duration timeout = Duration.ofSeconds(noWait ? 0 : seconds);
         return new ClaimsSubmission(console, caller, timeout, Optional.ofNullable(answers))
@@ -158,14 +163,14 @@ public final class SubmitCommand extends ServiceCommand {
         for (Path file : files) {
             if (!file.toString().equals("-") && !Files.isReadable(file)) {
                 throw CommandFailure.usage(
-                        "cannot read the file " + file + ": check its path, or use --card if this is the id of a card");
+                        "cannot read the file " + file + "; check the path, or use --card if this is a card ID");
             }
         }
         FhirRecords records = FhirFileReader.read(files, System.in);
         if (records.entries().isEmpty()) {
             String failures = records.failures().stream().map(ReadFailure::text).collect(Collectors.joining("; "));
             throw CommandFailure.usage(
-                    failures.isEmpty() ? "there is nothing to send: the files have no FHIR resources" : failures);
+                    failures.isEmpty() ? "nothing to submit: the files contain no FHIR resources" : failures);
         }
         return records;
     }
@@ -197,8 +202,8 @@ public final class SubmitCommand extends ServiceCommand {
     /** Submits all entries as an import, in which the services look up the existing card of each patient. */
     private int sendAll(Console console, FhirRecords records, boolean singleChange) {
         if (noWait || !bases.isEmpty()) {
-            throw CommandFailure.usage(
-                    "--no-wait and --base require a single change: one resource, or several of one section");
+            throw CommandFailure.usage("--no-wait and --base require a single change:"
+                    + " one resource, or several resources of the same section");
         }
         boolean onlyCaller = spec.commandLine().getParseResult().hasMatchedOption("--as");
         RecordsSubmission submission = new RecordsSubmission(console, caller, onlyCaller, Duration.ofSeconds(seconds));
@@ -262,6 +267,6 @@ public final class SubmitCommand extends ServiceCommand {
     private static String formatRemark(String organization, JsonObject remark) {
         String pointer = remark.getString("pointer", "");
         String code = remark.getString("code") + (pointer.isEmpty() ? "" : " at " + pointer);
-        return "    %s remarks: %s (%s)".formatted(organization, remark.getString("sentence", ""), code);
+        return "    remark from %s: %s (%s)".formatted(organization, remark.getString("sentence", ""), code);
     }
 }

@@ -33,10 +33,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "watch",
         description = {
-            "Follows changes from their submission to their commit.",
-            "Each step is one line: submitted, each approval and refusal, decided, sealed, committed. "
-                    + "If the connection is lost, the command reconnects and continues where it stopped. At the end it "
-                    + "prints the command that continues from there."
+            "Follows changes from submission to commit.",
+            "Prints one line for each step: submitted, each approval and refusal, decided, sealed and"
+                    + " committed. If the connection is lost, the command reconnects and resumes where it stopped."
+                    + " On exit, it prints a command that resumes from that position."
         },
         footer = {
             "  countersign watch",
@@ -44,8 +44,8 @@ import picocli.CommandLine.Option;
             "  countersign watch --from start --count 10"
         },
         exitCodeList = {
-            "0:Ended as requested.",
-            "1:The service refused the request.",
+            "0:Stopped as requested.",
+            "1:The service rejected the request.",
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })
@@ -54,10 +54,10 @@ public final class WatchCommand extends ServiceCommand {
             names = "--from",
             paramLabel = "CURSOR",
             defaultValue = Subscription.NOW,
-            description = "Where to begin: now, start or a cursor (default: ${DEFAULT-VALUE}).")
+            description = "Position to start from: now, start or a cursor (default: ${DEFAULT-VALUE}).")
     private String from;
 
-    @Option(names = "--count", paramLabel = "N", description = "Number of lines to print before the command ends.")
+    @Option(names = "--count", paramLabel = "N", description = "Exit after printing this many lines.")
     private long count = Long.MAX_VALUE;
 
     @Option(names = "--card", paramLabel = "CARD", description = "Show only this card. May be repeated.")
@@ -69,7 +69,7 @@ public final class WatchCommand extends ServiceCommand {
     @Option(
             names = "--organization",
             paramLabel = "ORGANIZATION",
-            description = "Show only changes and answers of this organization. May be repeated.")
+            description = "Show only this organization's changes, approvals and refusals. May be repeated.")
     private List<String> organizations = List.of();
 
     @Option(
@@ -184,7 +184,7 @@ public final class WatchCommand extends ServiceCommand {
 
         @Override
         public void gap(JsonObject missing) {
-            console.note("steps are missing here, because the event log no longer has them: " + missing.encode());
+            console.note("some steps were skipped because the event log no longer contains them: " + missing.encode());
         }
 
         @Override
@@ -199,7 +199,7 @@ public final class WatchCommand extends ServiceCommand {
 
         void printResumeCommand() {
             if (!lastCursor.get().isEmpty()) {
-                console.note("to continue: " + resumeCommand());
+                console.note("to resume, run: " + resumeCommand());
             }
         }
 

@@ -23,13 +23,16 @@ import picocli.CommandLine.Parameters;
         name = "add-gateway",
         description = {
             "Prepares an organization's gateway for HL7 v2 and X12.",
-            "The organization's folder gets gateway.yaml, a key for the journal and a key for tokens. The settings of "
-                    + "its service get the issuer of these tokens. What is there already stays."
+            "Creates gateway.yaml, a journal key and a token signing key in the organization's folder,"
+                    + " and adds the issuer of these tokens to the settings of the organization's service."
+                    + " Existing keys and settings are preserved."
         },
         footer = {"  countersign consortium add-gateway hospital-a --dir data"},
         exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot write files."})
 final class AddGatewayCommand extends FoundingStep {
-    @Parameters(paramLabel = "ORGANIZATION", description = "Organization whose folder is in the directory.")
+    @Parameters(
+            paramLabel = "ORGANIZATION",
+            description = "Organization that will run the gateway. Its folder must be in the consortium directory.")
     private String organization;
 
     @Option(
@@ -45,7 +48,7 @@ final class AddGatewayCommand extends FoundingStep {
     int execute(Console console) throws IOException {
         GatewayFolder folder = new GatewayFolder(directory.files(), new OrganizationId(organization));
         Path changed = folder.add(Optional.ofNullable(service));
-        console.line("restart the service with " + changed + ", then:");
+        console.line("restart the service with the updated settings in " + changed + ", then run:");
         console.line("  " + ShellCommand.of("run", "gateway", "--settings", folder.settings()));
         return ExitCode.OK;
     }

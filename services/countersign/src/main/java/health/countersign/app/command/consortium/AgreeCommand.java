@@ -26,9 +26,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "agree",
         description = {
-            "Shows what an amendment changes, and signs it with your recovery key.",
-            "Your service tells the other members. Once enough have signed, the amendment takes effect by itself, "
-                    + "and no program needs a restart."
+            "Shows what an amendment changes and signs it with your recovery key.",
+            "Your service publishes the signature to the other members. Once enough members have signed,"
+                    + " the amendment takes effect automatically. No program needs a restart."
         },
         footer = {
             "  countersign consortium agree --dir data",
@@ -37,9 +37,9 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeList = {
             "0:Signed.",
-            "1:Not signed: the fingerprint is missing or differs, or a program needs an upgrade.",
-            "2:Invalid usage or file, or the recovery key is not there.",
-            "3:Cannot reach the service, or write files."
+            "1:Not signed: the fingerprint is missing or does not match, or a program needs an upgrade.",
+            "2:Invalid usage, invalid file or missing recovery key.",
+            "3:Cannot reach the service or write files."
         })
 final class AgreeCommand extends FoundingStep {
     @Mixin
@@ -48,13 +48,14 @@ final class AgreeCommand extends FoundingStep {
     @Parameters(
             paramLabel = "FILE",
             arity = "0..*",
-            description = "Copies of an amendment file. Default: what other members have signed.")
+            description = "One or more copies of an amendment file. Default:"
+                    + " the pending amendments that other members have signed.")
     private List<Path> copies = List.of();
 
     @Option(
             names = "--fingerprint",
             paramLabel = "HASH",
-            description = "Fingerprint of the amendment to which you agree. Without it, nothing is signed.")
+            description = "Fingerprint of the amendment that you agree to. Without it, nothing is signed.")
     private String fingerprint;
 
     @Mixin
@@ -70,13 +71,13 @@ final class AgreeCommand extends FoundingStep {
         Optional<ConsortiumHistory> history =
                 given.isPresent() ? historyIfReachable(console, service) : Optional.of(service.history());
         if (history.isPresent() && isInForce(history.get(), given)) {
-            console.line("this amendment is in force already");
+            console.line("this amendment is already in effect");
             return ExitCode.OK;
         }
         List<AmendmentFile> candidates = history.map(known -> pendingAmendments(service, known, given))
                 .orElseGet(() -> given.stream().toList());
         if (candidates.isEmpty()) {
-            throw CommandFailure.no("no amendment waits for signatures");
+            throw CommandFailure.no("no amendment is waiting for signatures");
         }
         if (fingerprint == null) {
             candidates.forEach(file -> show(console, history.map(known -> service), file));
@@ -85,8 +86,8 @@ final class AgreeCommand extends FoundingStep {
         AmendmentFile chosen = candidates.stream()
                 .filter(file -> file.fingerprint().equalsIgnoreCase(fingerprint))
                 .findFirst()
-                .orElseThrow(() -> CommandFailure.no(
-                        "not signed: the amendment has another fingerprint. Read it without --fingerprint"));
+                .orElseThrow(() -> CommandFailure.no("not signed: the fingerprint does not match the amendment."
+                        + " Run the command without --fingerprint to review the amendment"));
         return sign(console, service, chosen);
     }
 
@@ -96,7 +97,7 @@ final class AgreeCommand extends FoundingStep {
         }
         AmendmentFile file = AmendmentFile.read(copies, Ed25519.preferred());
         if (!file.history().founded().document().equals(founded.document())) {
-            throw CommandFailure.usage(copies.get(0) + " is an amendment of another consortium");
+            throw CommandFailure.usage("the amendment in " + copies.get(0) + " belongs to a different consortium");
         }
         return Optional.of(file);
     }
@@ -132,7 +133,8 @@ final class AgreeCommand extends FoundingStep {
         AmendmentFile file = given.get();
         if (!file.before().document().equals(history.latest().document())) {
             throw CommandFailure.no(
-                    "the amendment follows version %d, but your service is at %d: draft it again, or let that catch up"
+                    ("the amendment is based on consortium version %d, but your service is at version %d;"
+                                    + " draft the amendment again, or wait for the service to catch up")
                             .formatted(file.before().version(), history.latest().version()));
         }
         return List.of(file.withSignatures(pending.stream()
@@ -148,7 +150,8 @@ final class AgreeCommand extends FoundingStep {
                 reached -> reached.describeStrandedCards(file.amendment()).forEach(console::line));
         formatter.signatureStatus(Ed25519.preferred()).forEach(console::line);
         console.line("Fingerprint of this amendment: " + file.fingerprint());
-        console.line("not signed now: ask who drafted it by phone whether it has this fingerprint. If you agree:");
+        console.line("not signed now: confirm this fingerprint by phone with the member that drafted the"
+                + " amendment. To sign, run:");
         ShellCommand command = ShellCommand.of("consortium", "agree").and(copies.toArray());
         console.line("  "
                 + upgrades.appendTo(offline.appendTo(caller.appendTo(command)))
@@ -165,7 +168,8 @@ final class AgreeCommand extends FoundingStep {
         signed.write(savedFile, Ed25519.preferred());
         if (!keys.hasSigned(signed.amendment(), signed.before().document())) {
             new AmendmentFormatter(signed).signatureStatus(Ed25519.preferred()).forEach(console::line);
-            console.line("signed with your new key only: send %s to a member, who runs 'consortium agree' with it"
+            console.line(("signed with your new key only: send %s to another member, who must run 'consortium"
+                            + " agree' with it")
                     .formatted(savedFile));
             return ExitCode.OK;
         }
@@ -174,8 +178,9 @@ final class AgreeCommand extends FoundingStep {
         new AmendmentFormatter(all).signatureStatus(Ed25519.preferred()).forEach(console::line);
         console.line(
                 all.status(Ed25519.preferred()).isComplete()
-                        ? "signed; it takes effect now, which 'consortium status' shows"
-                        : "signed; next: those who are missing run 'consortium agree'");
+                        ? "signed; the amendment is now taking effect."
+                                + " Run 'consortium status' to check its progress"
+                        : "signed; next: the members that have not signed yet must run 'consortium agree'");
         return ExitCode.OK;
     }
 
@@ -185,7 +190,8 @@ final class AgreeCommand extends FoundingStep {
         } catch (CommandFailure failure) {
             throw new CommandFailure(
                     ExitCode.UNREACHABLE,
-                    "signed, but the others were not told: try again, or send %s to another member. %s"
+                    ("signed, but publishing the signature to the other members failed:"
+                                    + " try again, or send %s to another member. %s")
                             .formatted(savedFile, failure.getMessage()),
                     failure);
         }

@@ -36,9 +36,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "amend",
         description = {
-            "Drafts a change of members, keys or terms, and says what it would do.",
-            "Nothing changes until enough members have signed with 'consortium agree'. Without options it drafts the "
-                    + "first amendment, which changes nothing and shows that everybody has upgraded."
+            "Drafts an amendment to the members, keys or terms, and shows its effect.",
+            "Nothing changes until enough members have signed with 'consortium agree'. Without options,"
+                    + " the command drafts the first amendment, which leaves members, keys and terms unchanged and"
+                    + " confirms that all members have upgraded."
         },
         footer = {
             "  countersign consortium amend --dir data",
@@ -49,18 +50,24 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:The amendment was drafted.",
-            "1:The service refused, or is not to be believed.",
-            "2:Invalid usage, or this cannot be an amendment.",
-            "3:Cannot reach the service, or write files."
+            "1:The service rejected the request or returned amendments that failed verification.",
+            "2:Invalid usage, or the requested amendment is invalid.",
+            "3:Cannot reach the service or write files."
         })
 final class AmendCommand extends FoundingStep {
     @Mixin
     private CallerOptions caller;
 
-    @Option(names = "--add", paramLabel = "FILE", description = "Member file of one who joins. May be repeated.")
+    @Option(
+            names = "--add",
+            paramLabel = "FILE",
+            description = "Member file of an organization to add. May be repeated.")
     private List<Path> added = new ArrayList<>();
 
-    @Option(names = "--remove", paramLabel = "ID", description = "Member who leaves or is expelled. May be repeated.")
+    @Option(
+            names = "--remove",
+            paramLabel = "ID",
+            description = "Member to remove from the consortium. May be repeated.")
     private List<String> removed = new ArrayList<>();
 
     @Mixin
@@ -69,7 +76,7 @@ final class AmendCommand extends FoundingStep {
     @Option(
             names = "--chain",
             paramLabel = "FILE",
-            description = "Tendermint's genesis.json, with the validators that the ledger has from then on.")
+            description = "Tendermint genesis.json that lists the ledger's validators from this amendment onward.")
     private Path chain;
 
     @Mixin
@@ -81,7 +88,8 @@ final class AmendCommand extends FoundingStep {
     @Option(
             names = "--from",
             paramLabel = "URL",
-            description = "Service of another member, which tells the amendments so far if yours does not run.")
+            description = "Another member's service from which to fetch the earlier amendments, if your own"
+                    + " service is not running.")
     private URI from;
 
     @Option(names = "--out", paramLabel = "FILE", description = "File to write. Default: amendment.json in --dir.")
@@ -102,13 +110,15 @@ final class AmendCommand extends FoundingStep {
         }
         console.line("Fingerprint of this amendment: " + draft.fingerprint());
         if (newKeys.isRequested()) {
-            console.line("the new keys are in %s and %s: give them to every copy of your service, and back them up"
+            console.line(("the new keys are in %s and %s; back them up, and copy the keys from the first"
+                            + " directory to every replica of your service")
                     .formatted(files().keys(caller.organization()), offline.directory(files(), caller.organization())));
         }
         console.line(
                 added.isEmpty()
-                        ? "next: sign it, which shows it to the other members:"
-                        : "next: send %s to who joins, who runs 'consortium join'. Sign the file that comes back:"
+                        ? "next: sign the amendment, which also publishes it to the other members:"
+                        : ("next: send %s to the joining organization, which must run 'consortium"
+                                        + " join'. Then sign the file that it returns:")
                                 .formatted(file));
         console.line("  "
                 + offline.appendTo(caller.appendTo(ShellCommand.of("consortium", "agree", file)))
@@ -131,7 +141,9 @@ final class AmendCommand extends FoundingStep {
             return builder.build();
         }
         if (changesNothing(history.latest(), amendment)) {
-            throw CommandFailure.usage("this would change nothing, and the first amendment is made: see --help");
+            throw CommandFailure.usage(
+                    "the amendment would change nothing, and the first amendment has already been made;"
+                            + " see --help for the options");
         }
         return amendment;
     }
@@ -156,7 +168,8 @@ final class AmendCommand extends FoundingStep {
                 .organization(self)
                 .flatMap(member -> ring.of(member.keys()))
                 .orElseThrow(() -> CommandFailure.usage(
-                        "only a member can add another, and %s has not the keys of one".formatted(files().keys(self))));
+                        "only a member can add another member, but %s does not contain your current member keys"
+                                .formatted(files().keys(self))));
         return Optional.of(ContactBundle.sign(amendment, self, all, keys.approval()));
     }
 

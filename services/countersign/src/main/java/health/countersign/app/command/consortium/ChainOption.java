@@ -14,8 +14,9 @@ final class ChainOption {
     @Option(
             names = "--chain",
             paramLabel = "FILE",
-            description = "Tendermint's genesis.json of the ledger. All members sign the chain and validators in it, "
-                    + "and packs then need a proof of each transaction. Default: none, as on the embedded ledger.")
+            description = "The ledger's Tendermint genesis.json. All members sign the chain and validators that"
+                    + " it lists, and packs must then include a proof for each transaction. Default:"
+                    + " none, as on the embedded ledger.")
     private Path chain;
 
     Optional<LedgerChain> read() {
@@ -26,7 +27,7 @@ final class ChainOption {
         try {
             return TendermintNode.chain(Files.readAllBytes(genesis));
         } catch (IOException | RuntimeException invalid) {
-            throw CommandFailure.usage(genesis + " is not a genesis.json of Tendermint", invalid);
+            throw CommandFailure.usage(genesis + " is not a readable Tendermint genesis.json file", invalid);
         }
     }
 }

@@ -6,11 +6,11 @@ import picocli.CommandLine.Command;
 /** {@code countersign consortium}: founds and amends a consortium. */
 @Command(
         name = "consortium",
-        description = "Creates a consortium, and changes its members, keys and terms.",
+        description = "Creates a consortium and changes its members, keys and terms.",
         footer = {
-            "  countersign consortium prepare --help  the first step of each founder",
+            "  countersign consortium prepare --help  first step for each founder",
             "  countersign consortium amend --help    change members, keys or terms",
-            "  countersign consortium init data       all at once, for trials"
+            "  countersign consortium init data       one-step setup for trials"
         },
         exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot access files, Kafka or the ledger."},
         subcommands = {

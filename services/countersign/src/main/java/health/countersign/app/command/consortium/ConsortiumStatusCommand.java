@@ -21,14 +21,14 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         description = {
-            "Shows members, the age of their keys, and amendments that wait.",
-            "It also shows who has signed these, and which version each lane has. All amendments are verified against "
-                    + "your consortium.json."
+            "Shows the members, the age of their keys, and pending amendments.",
+            "It also shows who has signed each pending amendment, and the consortium version of each"
+                    + " lane. All amendments are verified against your consortium.json."
         },
         footer = "  countersign consortium status --dir data",
         exitCodeList = {
             "0:Success.",
-            "1:The service refused, or is not to be believed.",
+            "1:The service rejected the request or returned amendments that failed verification.",
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })
@@ -54,14 +54,14 @@ final class ConsortiumStatusCommand extends ServiceCommand {
         List<AmendmentFile> pending = service.pending(history, status);
         pending.forEach(file -> show(console, file));
         if (!status.json().getBoolean("amendable")) {
-            console.line("\nNothing can be signed here now: Kafka is away, or its operator must run "
-                    + "'topics create --rights' again");
+            console.line("\nAmendments cannot be signed through this service now:"
+                    + " Kafka is unavailable, or the Kafka operator must run 'topics create --rights' again");
         } else if (pending.isEmpty()) {
             console.line(
                     history.latest().amendment().isEmpty()
-                            ? "\nThe first amendment is still to be made: "
+                            ? "\nThe first amendment has not been made yet. To draft it, run: "
                                     + caller.appendTo(ShellCommand.of("consortium", "amend"))
-                            : "\nNo amendment waits");
+                            : "\nNo pending amendments");
         }
         return ExitCode.OK;
     }

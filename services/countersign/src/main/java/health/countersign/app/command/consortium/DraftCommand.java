@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "draft",
         description = {
-            "Puts the member files of all founders together.",
-            "The result is a founding file for everybody to read and sign. This needs no key."
+            "Combines the member files of all founders into a founding file.",
+            "Every founder must then review and sign the founding file. This command needs no key."
         },
         footer = {
             "  countersign consortium draft --id valley *.member.json",
@@ -36,10 +36,13 @@ final class DraftCommand extends FoundingStep {
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "Member file of each founder.")
     private List<Path> files;
 
-    @Option(names = "--id", paramLabel = "ID", description = "Id of a consortium with the usual terms.")
+    @Option(names = "--id", paramLabel = "ID", description = "ID of the new consortium, if it uses the default terms.")
     private String id;
 
-    @Option(names = "--consortium", paramLabel = "FILE", description = "File with an agreement of your own instead.")
+    @Option(
+            names = "--consortium",
+            paramLabel = "FILE",
+            description = "File with a custom agreement, to use instead of --id and the default terms.")
     private Path agreement;
 
     @Mixin
@@ -51,7 +54,8 @@ final class DraftCommand extends FoundingStep {
     @Override
     int execute(Console console) throws IOException {
         if ((id == null) == (agreement == null)) {
-            throw CommandFailure.usage("give either --id for the usual terms, or --consortium with your own");
+            throw CommandFailure.usage(
+                    "specify either --id to use the default terms, or --consortium with a custom agreement");
         }
         Ed25519 ed25519 = Ed25519.preferred();
         List<MemberFile> members =
@@ -65,7 +69,7 @@ final class DraftCommand extends FoundingStep {
         FoundingFile draft = FoundingFile.of(terms, members, chain);
         draft.write(out, ed25519);
         AgreementFormatter.format(draft).forEach(console::line);
-        console.line("next: send %s to every founder, who runs 'consortium sign'".formatted(out));
+        console.line("next: send %s to every founder, who must run 'consortium sign'".formatted(out));
         return ExitCode.OK;
     }
 }

@@ -24,12 +24,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "finish",
         description = {
-            "Makes a consortium of a founding file that everybody has signed.",
-            "DIR gets consortium.json and genesis.json; for these no key is needed. If it has your keys, it also "
-                    + "gets the settings of your programs, over those that it had."
+            "Creates a consortium from a founding file that all founders have signed.",
+            "Writes consortium.json and genesis.json to DIR, which requires no key. If DIR contains your"
+                    + " keys, the command also writes the settings of your programs, overwriting any existing"
+                    + " settings."
         },
         footer = "  countersign consortium finish data founding.json --kafka k1:9092,k2:9092",
-        exitCodeList = {"0:Success.", "2:Invalid usage, or not everybody has signed.", "3:Cannot write files."})
+        exitCodeList = {"0:Success.", "2:Invalid usage, or some founders have not signed.", "3:Cannot write files."})
 final class FinishCommand extends FoundingStep {
     @Parameters(
             index = "0",
@@ -37,7 +38,10 @@ final class FinishCommand extends FoundingStep {
             description = "Directory that 'consortium prepare' created, or a new one.")
     private Path directory;
 
-    @Parameters(index = "1..*", paramLabel = "FILE", description = "Copies of the founding file, besides that in DIR.")
+    @Parameters(
+            index = "1..*",
+            paramLabel = "FILE",
+            description = "Copies of the founding file, in addition to the copy in DIR.")
     private List<Path> copies = List.of();
 
     @Mixin

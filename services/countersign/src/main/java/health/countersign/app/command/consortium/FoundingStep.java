@@ -17,7 +17,7 @@ abstract class FoundingStep extends ConsoleCommand {
             return execute(console);
         } catch (IOException unwritable) {
             throw CommandFailure.unreachable(
-                    "the consortium cannot be written: " + unwritable.getMessage(), unwritable);
+                    "cannot write the consortium files: " + unwritable.getMessage(), unwritable);
         } catch (MalformedException | IllegalArgumentException unusable) {
             throw CommandFailure.usage(unusable.getMessage(), unusable);
         }

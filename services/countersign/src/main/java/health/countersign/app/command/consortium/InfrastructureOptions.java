@@ -37,7 +37,7 @@ public final class InfrastructureOptions {
 
     InfrastructureEndpoints endpoints() {
         if (ledger.size() != streams.size()) {
-            throw CommandFailure.usage("give as many --ledger-stream as --ledger");
+            throw CommandFailure.usage("specify one --ledger-stream address for each --ledger address");
         }
         return InfrastructureEndpoints.plain(
                 kafka,

@@ -19,10 +19,11 @@ import picocli.CommandLine.Parameters;
         name = "init",
         description = {
             "Creates a consortium with all keys in one place, for trials on one machine.",
-            "The directory gets the signed consortium document, the first transactions of the lanes, and "
-                    + "a folder for each organization with its keys and the settings of its programs. "
-                    + "Organizations that keep their keys to themselves begin with 'consortium prepare' instead.",
-            "If the consortium exists, its document and keys stay, and only the settings are written again."
+            "Writes the signed consortium document, the first transaction of each lane, and a folder for"
+                    + " each organization with its keys and program settings."
+                    + " If each organization must keep its keys private, start with 'consortium prepare' instead.",
+            "If the consortium already exists, its document and keys are preserved, and only the"
+                    + " settings are rewritten."
         },
         footer = {
             "  countersign consortium init data",
@@ -45,9 +46,10 @@ final class InitCommand extends FoundingStep {
     @Option(
             names = "--services",
             paramLabel = "URL",
-            description = "Address at which the organizations' services reach each other, with {organization} in place "
-                    + "of an id, such as https://records.{organization}.example. A billing office's service gets "
-                    + "the citations for its claims there. Default: on this machine.")
+            description = "Address at which the organizations' services reach each other, with {organization} as"
+                    + " a placeholder for the ID, such as https://records.{organization}.example. A billing"
+                    + " office's service fetches the citations for its claims from this address. Default:"
+                    + " on this machine.")
     private String services;
 
     @Mixin
@@ -63,8 +65,9 @@ final class InitCommand extends FoundingStep {
         ProgramPorts localPorts = settings.ports(ConsortiumFolder.size(files, founders));
         ProgramPorts ports = services == null ? localPorts : localPorts.servicesAt(services);
         settings.write(console, directory, ConsortiumFolder.openOrCreate(files, founders, chain.read()), ports);
-        console.line("for trials on one machine: whoever can read %s can sign for every member".formatted(directory));
-        console.line("recovery keys are in %s: take them offline".formatted(files.offline()));
+        console.line("for trials on one machine only: anyone who can read %s can sign for every member"
+                .formatted(directory));
+        console.line("recovery keys are in %s: move them to offline storage".formatted(files.offline()));
         console.line(settings.nextStep(directory));
         return ExitCode.OK;
     }

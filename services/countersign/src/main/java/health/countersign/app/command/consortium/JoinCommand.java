@@ -32,9 +32,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "join",
         description = {
-            "Shows the amendment that makes you a member, and signs it.",
-            "DIR then gets consortium.json and the settings of your programs, over those that it had. Send "
-                    + "DIR/amendment.json back to the member who drafted it."
+            "Shows and signs the amendment that makes your organization a member.",
+            "After signing, the command writes consortium.json and the settings of your programs to DIR,"
+                    + " overwriting any existing settings. Send DIR/amendment.json back to the member that drafted"
+                    + " the amendment."
         },
         footer = {
             "  countersign consortium join data amendment.json --kafka k1:9092,k2:9092 \\",
@@ -42,7 +43,7 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeList = {
             "0:Signed.",
-            "1:Not signed: the fingerprint is missing or differs.",
+            "1:Not signed: the fingerprint is missing or does not match.",
             "2:Invalid usage or file.",
             "3:Cannot write files."
         })
@@ -56,7 +57,7 @@ final class JoinCommand extends FoundingStep {
     @Option(
             names = "--fingerprint",
             paramLabel = "HASH",
-            description = "Fingerprint of the amendment to which you agree. Without it, nothing is signed.")
+            description = "Fingerprint of the amendment that you agree to. Without it, nothing is signed.")
     private String fingerprint;
 
     @Mixin
@@ -76,7 +77,8 @@ final class JoinCommand extends FoundingStep {
             return ExitCode.NO;
         }
         if (!fingerprint.equalsIgnoreCase(file.fingerprint())) {
-            throw CommandFailure.no("not signed: the file has the fingerprint " + file.fingerprint());
+            throw CommandFailure.no(
+                    "not signed: --fingerprint does not match the file's fingerprint, which is " + file.fingerprint());
         }
         ProgramPorts ports = settings.ports()
                 .servicesAt(file.contacts().stream()
@@ -86,33 +88,37 @@ final class JoinCommand extends FoundingStep {
         signed.write(files.amendment(), Ed25519.preferred());
         ConsortiumFile.write(files.consortium(), signed.history().founded());
         settings.write(console, directory, ConsortiumFolder.ofNewcomer(files, signed, self.organization()), ports);
-        console.line(
-                "signed; next: send %s to a member, who runs 'consortium agree' with it".formatted(files.amendment()));
+        console.line("signed; next: send %s to an existing member, who must run 'consortium agree' with it"
+                .formatted(files.amendment()));
         return ExitCode.OK;
     }
 
     private void requireJoinable(ConsortiumFiles files, MemberFile self, AmendmentFile file) throws IOException {
         OrganizationId id = self.organization().id();
         if (file.before().members().contains(id)) {
-            throw CommandFailure.usage(id + " is a member already: members sign with 'consortium agree'");
+            throw CommandFailure.usage(id + " is already a member; members sign amendments with 'consortium agree'");
         }
         if (!file.amendment().document().organizations().contains(self.organization())
                 || !file.amendment().contacts().contains(self.contact())) {
-            throw CommandFailure.usage("the amendment was not made of %s.member.json in %s: send that file to a member"
+            throw CommandFailure.usage(("the amendment does not match %s.member.json in %s;"
+                            + " send that file to a member so that they can draft a new amendment")
                     .formatted(id, directory));
         }
         if (file.contacts().size()
                 != file.amendment().document().organizations().size()) {
-            throw CommandFailure.usage("%s lacks the members' addresses: ask for the file that 'consortium amend' wrote"
-                    .formatted(amendment));
+            throw CommandFailure.usage(
+                    "%s does not contain all members' addresses; ask for the file that 'consortium amend' wrote"
+                            .formatted(amendment));
         }
         if (!ProtocolFeature.supportedNames().containsAll(file.amendment().forms())) {
-            throw CommandFailure.no("not signed: this program cannot read all forms. Upgrade it first");
+            throw CommandFailure.no("not signed: this program does not support all protocol features that the amendment"
+                    + " enables. Upgrade it and try again");
         }
         if (Files.exists(files.consortium())
                 && !ConsortiumFile.read(files.consortium(), Ed25519.preferred())
                         .equals(file.history().founded())) {
-            throw CommandFailure.usage(directory + " has another consortium already: choose another directory");
+            throw CommandFailure.usage(
+                    directory + " already contains a different consortium; choose another directory");
         }
     }
 
@@ -123,7 +129,7 @@ final class JoinCommand extends FoundingStep {
         formatter.terms().forEach(console::line);
         console.line("");
         console.line("Fingerprint of this amendment: " + file.fingerprint());
-        console.line("not signed yet: ask the members by phone whether they have this fingerprint. If you agree, run "
-                + "this again with --fingerprint");
+        console.line("not signed yet: confirm this fingerprint with the members by phone."
+                + " To sign, run this command again with --fingerprint");
     }
 }

@@ -18,22 +18,25 @@ import picocli.CommandLine.Option;
 final class NewKeysOptions {
     @Option(
             names = "--new-keys",
-            description =
-                    "Replace all your keys. The new ones are kept beside the old, and hold from the amendment on.")
+            description = "Rotate all your keys. The new keys are stored next to the old ones and become valid"
+                    + " when the amendment takes effect.")
     private boolean replace;
 
-    @Option(names = "--lost-keys", description = "The same without your old recovery key. Then all others must sign.")
+    @Option(
+            names = "--lost-keys",
+            description = "Rotate all your keys without your old recovery key. All other members must then sign.")
     private boolean lost;
 
     @Option(
             names = "--address",
             paramLabel = "URL",
-            description = "With new keys: where the others reach your service. Default: where they do now.")
+            description = "When rotating keys: the address at which other members reach your service. Default:"
+                    + " the current address.")
     private String address;
 
     boolean isRequested() {
         if (address != null && !replace && !lost) {
-            throw CommandFailure.usage("--address needs --new-keys");
+            throw CommandFailure.usage("--address requires --new-keys or --lost-keys");
         }
         return replace || lost;
     }
@@ -54,9 +57,10 @@ final class NewKeysOptions {
         Path recovery = offline.directory(files, self);
         if (!lost
                 && offline.keys(files, self).keyFor(history.latest().document()).isEmpty()) {
-            throw CommandFailure.usage("the recovery key of %s is not in %s: name its directory with --offline, or say "
-                            .formatted(self, recovery)
-                    + "--lost-keys if it is lost");
+            throw CommandFailure.usage(
+                    "the recovery key of %s is not in %s; specify its directory with --offline, or use "
+                                    .formatted(self, recovery)
+                            + "--lost-keys if it is lost");
         }
         KnownEndpoints contacts = new KnownEndpoints(files, self, history);
         String service = address == null

@@ -14,7 +14,7 @@ final class OfflineOption {
     @Option(
             names = "--offline",
             paramLabel = "DIR",
-            description = "Directory with your recovery key. Default: offline/ID in the consortium's directory.")
+            description = "Directory that contains your recovery key. Default: offline/ID in the consortium directory.")
     private Path offline;
 
     Path directory(ConsortiumFiles files, OrganizationId self) {

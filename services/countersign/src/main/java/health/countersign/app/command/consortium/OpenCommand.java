@@ -22,17 +22,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "open",
         description = {
-            "Puts the first transaction of every lane on the ledger.",
-            "The transactions are signed already, so this needs no key. Repeating the command changes nothing."
+            "Writes the genesis transaction of every lane to the ledger.",
+            "The transactions are already signed, so no key is needed. The command is safe to repeat."
         },
         footer = "  countersign consortium open data --ledger http://127.0.0.1:9984",
         exitCodeList = {
-            "0:The ledger has the first transactions of all lanes.",
+            "0:The genesis transactions of all lanes are on the ledger.",
             "2:Invalid usage.",
-            "3:Cannot reach the ledger in time."
+            "3:The ledger is unreachable or timed out."
         })
 final class OpenCommand extends ConsoleCommand {
-    @Parameters(paramLabel = "DIR", description = "Directory of the consortium, or the genesis.json in it.")
+    @Parameters(paramLabel = "DIR", description = "Consortium directory, or the path of its genesis.json.")
     private Path directory;
 
     @Mixin
@@ -59,7 +59,7 @@ final class OpenCommand extends ConsoleCommand {
             return ConsortiumFounding.readGenesis(file);
         } catch (IOException missing) {
             throw CommandFailure.unreachable(
-                    "there is no consortium in %s; finish its founding or, for a trial, create one first: %s"
+                    "cannot read a consortium from %s; finish founding it, or create a trial consortium with: %s"
                             .formatted(directory, ShellCommand.of("consortium", "init", directory)),
                     missing);
         }

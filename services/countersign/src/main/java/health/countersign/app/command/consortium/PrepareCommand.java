@@ -23,23 +23,27 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "prepare",
         description = {
-            "Creates your organization's keys, and a member file for the other founders.",
-            "The member file has only public keys. Run the command again to correct name, roles or address: the "
-                    + "keys stay."
+            "Creates your organization's keys and a member file to send to the other founders.",
+            "The member file contains no private keys. To correct the name, roles or address, run the"
+                    + " command again; the keys do not change."
         },
         footer = {
             "  countersign consortium prepare data --id ward --name 'North Ward' \\",
             "      --role medical --url https://records.ward.example"
         },
-        exitCodeList = {"0:Success.", "2:Invalid usage, or DIR has other keys.", "3:Cannot write files."})
+        exitCodeList = {
+            "0:Success.",
+            "2:Invalid usage, or DIR already contains different keys.",
+            "3:Cannot write files."
+        })
 final class PrepareCommand extends FoundingStep {
     @Parameters(paramLabel = "DIR", description = "Directory for your keys, and later your settings and data.")
     private Path directory;
 
-    @Option(names = "--id", required = true, paramLabel = "ID", description = "Id of your organization, for ever.")
+    @Option(names = "--id", required = true, paramLabel = "ID", description = "Permanent id of your organization.")
     private String id;
 
-    @Option(names = "--name", required = true, paramLabel = "NAME", description = "Its name, as people see it.")
+    @Option(names = "--name", required = true, paramLabel = "NAME", description = "Display name of your organization.")
     private String name;
 
     @Option(
@@ -47,14 +51,14 @@ final class PrepareCommand extends FoundingStep {
             required = true,
             paramLabel = "ROLE",
             split = ",",
-            description = "What it does: medical, billing or insurance.")
+            description = "Role of your organization: medical, billing or insurance.")
     private List<String> roles;
 
     @Option(
             names = "--url",
             required = true,
             paramLabel = "URL",
-            description = "Address at which the others reach its service.")
+            description = "URL at which other members reach your organization's service.")
     private String url;
 
     @Option(
@@ -76,7 +80,7 @@ final class PrepareCommand extends FoundingStep {
                         recovery,
                         () -> ConsortiumFolder.tokenKeys(files, founder.id()));
         if (Files.exists(recovery)) {
-            console.line("the recovery key is in %s: take it offline".formatted(recovery));
+            console.line("the recovery key is in %s; move it to offline storage".formatted(recovery));
         }
         console.line(
                 "next: send %s to the founder who runs 'consortium draft', or to a member who runs 'consortium amend'"

@@ -17,17 +17,18 @@ final class SettingsOptions {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "Port of the first service in DIR. Other services use the ports after it. "
-                    + "Notification services use ports 100 higher, and management ports are 1000 higher; with more "
-                    + "than 100 organizations 500 and 2000 (default: "
+            description = "Port of the first service in DIR. Other services use the following ports."
+                    + " Notification services add 100 to the port, and management ports add 1000;"
+                    + " with more than 100 organizations, these offsets are 500 and 2000 (default: "
                     + ProgramPorts.DEFAULT_PORT + ").")
     private int port = ProgramPorts.DEFAULT_PORT;
 
     @Option(
             names = "--postgres",
             paramLabel = "URL",
-            description = "Keep the read models on this server, jdbc:postgresql://HOST:PORT, each in its own database. "
-                    + "DIR/postgres.sql creates roles and databases. Default: in files.")
+            description = "Store the read models on this PostgreSQL server (jdbc:postgresql://HOST:PORT), each"
+                    + " in its own database. Run DIR/postgres.sql to create the roles and databases."
+                    + " Default: store them in files.")
     private String postgres;
 
     @Mixin

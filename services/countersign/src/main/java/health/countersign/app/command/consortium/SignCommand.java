@@ -19,12 +19,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "sign",
         description = {
-            "Shows what a founding file says, and signs it with your keys.",
-            "Each founder signs in two rounds; the second begins when all have signed in the first. Pass "
-                    + "DIR/founding.json on, one after the other or all at once: copies are put together."
+            "Shows the contents of a founding file and signs it with your keys.",
+            "Each founder signs in two rounds; the second round starts when all founders have signed in"
+                    + " the first. Send DIR/founding.json to the other founders, either in turn or all at once;"
+                    + " multiple copies are merged."
         },
         footer = "  countersign consortium sign data founding.json --fingerprint 5f70bf18a086…",
-        exitCodeList = {"0:Signed.", "1:Not signed: the fingerprint is missing or differs.", "2:Invalid usage or file."
+        exitCodeList = {
+            "0:Signed.",
+            "1:Not signed: --fingerprint is missing or does not match the file.",
+            "2:Invalid usage or invalid file."
         })
 final class SignCommand extends FoundingStep {
     @Parameters(index = "0", paramLabel = "DIR", description = "Directory that 'consortium prepare' created.")
@@ -36,7 +40,7 @@ final class SignCommand extends FoundingStep {
     @Option(
             names = "--fingerprint",
             paramLabel = "HASH",
-            description = "Fingerprint of the draft to which you agree. Without it, nothing is signed.")
+            description = "Fingerprint of the draft that you agree to. Without this option, nothing is signed.")
     private String fingerprint;
 
     @Override
@@ -45,11 +49,13 @@ final class SignCommand extends FoundingStep {
         FoundingFile file = FoundingFile.read(copies, Ed25519.preferred());
         founderDirectory.requireNamedIn(file);
         if (fingerprint != null && !fingerprint.equalsIgnoreCase(file.fingerprint())) {
-            throw CommandFailure.no("not signed: the file has the fingerprint " + file.fingerprint());
+            throw CommandFailure.no("not signed: --fingerprint does not match the founding file, whose fingerprint is "
+                    + file.fingerprint());
         }
         if (fingerprint == null) {
             AgreementFormatter.format(file).forEach(console::line);
-            console.line("not signed yet: ask the others by phone whether they have this fingerprint. If you agree:");
+            console.line("not signed yet: confirm by phone that the other founders see the same fingerprint."
+                    + " To sign, run:");
             console.line("  "
                     + ShellCommand.of("consortium", "sign", directory)
                             .and(copies.toArray())
@@ -59,8 +65,8 @@ final class SignCommand extends FoundingStep {
         console.line(founderDirectory
                 .sign(file)
                 .describePending()
-                .map(awaited -> "signed; %s: send them %s".formatted(awaited, founderDirectory.foundingFile()))
-                .orElse("all have signed: send %s to everybody, who runs 'consortium finish'"
+                .map(awaited -> "signed; %s. Send them %s".formatted(awaited, founderDirectory.foundingFile()))
+                .orElse("all founders have signed: send %s to every founder, who must then run 'consortium finish'"
                         .formatted(founderDirectory.foundingFile())));
         return ExitCode.OK;
     }

@@ -24,32 +24,42 @@ final class TermsOptions {
     @Option(
             names = "--policy",
             paramLabel = "SECTION=POLICY",
-            description = "Who must approve the changes of a section. May be repeated.")
+            description = "Endorsement policy of a section: who must approve its changes. May be repeated.")
     private Map<String, String> policies = new TreeMap<>();
 
-    @Option(names = "--writers", paramLabel = "SECTION=ROLES", description = "Roles that write it, with commas.")
+    @Option(
+            names = "--writers",
+            paramLabel = "SECTION=ROLES",
+            description = "Comma-separated roles that may write the section.")
     private Map<String, String> writers = new TreeMap<>();
 
-    @Option(names = "--readers", paramLabel = "SECTION=ROLES", description = "Roles that read it, with commas.")
+    @Option(
+            names = "--readers",
+            paramLabel = "SECTION=ROLES",
+            description = "Comma-separated roles that may read the section.")
     private Map<String, String> readers = new TreeMap<>();
 
     @Option(
             names = "--seal",
             paramLabel = "POLICY",
-            description = "Who must sign a batch. Default: as before; a majority of all follows the members, "
-                    + "and becomes one of five when they are more than 32.")
+            description = "Batch signature policy: who must sign a batch. Default: unchanged, except that a"
+                    + " majority of all members is adjusted to the new membership."
+                    + " Above 32 members, it becomes a majority of a five-member committee.")
     private String seal;
 
     @Option(
             names = "--partners",
             paramLabel = "ID=IDS",
-            description = "Members with whom a member opens its cards, with commas. May be repeated.")
+            description = "Comma-separated partners of a member: the members with which it opens new cards."
+                    + " May be repeated.")
     private Map<String, String> partners = new TreeMap<>();
 
-    @Option(names = "--usual-partners", description = "Choose partners for all who could open no card otherwise.")
+    @Option(
+            names = "--usual-partners",
+            description = "Assign default partners to every member that could not otherwise open a card.")
     private boolean usualPartners;
 
-    @Option(names = "--no-partners", description = "Make every member a party of every new card.")
+    @Option(names = "--no-partners", description = "Make every member a party to every new card.")
     private boolean noPartners;
 
     void addTo(AmendmentBuilder builder) {

@@ -39,20 +39,21 @@ import picocli.CommandLine.Option;
 @Command(
         name = "unlock",
         description = {
-            "Signs the batches of an amendment with your recovery key, if too many seal keys are lost.",
-            "Enough members to satisfy the seal policy run this at the same time. It signs lane 0, waits until that "
-                    + "has the amendment, and then signs the other lanes. It signs nothing else."
+            "Signs an amendment's batches with your recovery key when too many seal keys are lost.",
+            "Enough members to satisfy the batch signature policy must run this command at the same"
+                    + " time. It signs the amendment's batch on lane 0, waits until the amendment takes effect"
+                    + " there, and then signs on the other lanes. It signs no other batches."
         },
         footer = {
             "  countersign consortium unlock --dir data --offline /media/stick \\",
             "      --fingerprint 5f70bf18a086…"
         },
         exitCodeList = {
-            "0:All lanes have the amendment.",
-            "1:Nothing was signed: the fingerprint is missing, or no such amendment is agreed.",
-            "2:Invalid usage, or the recovery key is not there.",
+            "0:The amendment is in effect on all lanes.",
+            "1:Nothing was signed: --fingerprint is missing or matches no agreed amendment.",
+            "2:Invalid usage, or the recovery key is missing.",
             "3:Cannot reach the service.",
-            "4:Some lanes still wait for the signatures of others."
+            "4:Some lanes are still waiting for signatures from other members."
         })
 final class UnlockCommand extends FoundingStep {
     private static final String EPOCHS = "/v1/consortium/epochs";
@@ -64,7 +65,7 @@ final class UnlockCommand extends FoundingStep {
     @Option(
             names = "--fingerprint",
             paramLabel = "HASH",
-            description = "Fingerprint of the amendment. Without it, nothing is signed.")
+            description = "Fingerprint of the amendment. Without this option, nothing is signed.")
     private String fingerprint;
 
     @Mixin
@@ -73,7 +74,7 @@ final class UnlockCommand extends FoundingStep {
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description = "How long to wait for the others (default: ${DEFAULT-VALUE}).")
+            description = "Maximum time to wait for other members to sign (default: ${DEFAULT-VALUE}).")
     private int seconds = 600;
 
     private final Set<Digest> sealed = new HashSet<>();
@@ -95,7 +96,8 @@ final class UnlockCommand extends FoundingStep {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (!sealReadyLanes(console, service, keys, chosen)) {
             if (System.nanoTime() - deadline > 0) {
-                console.line("some lanes still wait for the signatures of others: run this again together with them");
+                console.line("some lanes are still waiting for signatures from other members;"
+                        + " run this command again at the same time as they do");
                 return ExitCode.NOT_YET;
             }
             Blocking.run(vertx -> vertx.timer(POLL_INTERVAL_MILLIS));
@@ -125,13 +127,13 @@ final class UnlockCommand extends FoundingStep {
                 .toList();
         for (AmendmentFile file : waiting) {
             new AmendmentFormatter(file).changes().forEach(console::line);
-            console.line("not signed yet. To sign it:");
+            console.line("not signed yet. To sign this amendment, run:");
             console.line("  "
                     + offline.appendTo(caller.appendTo(ShellCommand.of("consortium", "unlock")))
                             .and("--fingerprint", file.fingerprint()));
         }
         if (waiting.isEmpty()) {
-            console.line("no agreed amendment waits for batch signatures");
+            console.line("no agreed amendment is waiting for batch signatures");
         }
     }
 
@@ -143,7 +145,7 @@ final class UnlockCommand extends FoundingStep {
         ConsortiumHistory history = service.history();
         boolean decided = history.contains(file.amendment());
         if (!decided && history.latest().version() >= file.amendment().version()) {
-            throw CommandFailure.no("not signed: lane 0 has entered another amendment");
+            throw CommandFailure.no("not signed: a different amendment has already taken effect on lane 0");
         }
         int count = Math.min(lanes.size(), decided ? file.before().document().lanes() : 1);
         for (int lane = 0; lane < count; lane++) {

@@ -33,8 +33,9 @@ final class UpgradeCheck {
     @Option(
             names = "--program",
             paramLabel = "URL",
-            description = "Management port of a program of yours that no settings file in --dir names. Each is asked "
-                    + "for its version before new forms are switched on. May be repeated.")
+            description = "Management URL of one of your programs that is not listed in a settings file in"
+                    + " --dir. Each program's version is checked before new protocol features are enabled."
+                    + " May be repeated.")
     private List<URI> programs = new ArrayList<>();
 
     /**
@@ -57,8 +58,8 @@ final class UpgradeCheck {
         Map<URI, String> targets = new LinkedHashMap<>();
         for (SettingsFile settings : SettingsFile.of(caller.directory().files(), caller.organization())) {
             settings.management()
-                    .ifPresent(address ->
-                            targets.put(address, "the program of %s at %s".formatted(settings.file(), address)));
+                    .ifPresent(address -> targets.put(
+                            address, "the program configured in %s at %s".formatted(settings.file(), address)));
         }
         programs.forEach(address -> targets.put(address, "the program at " + address));
         targets.forEach((address, name) -> fetchFeatures(address)
@@ -68,12 +69,15 @@ final class UpgradeCheck {
     }
 
     private static String unreachableWarning(String name) {
-        return name + " does not answer: upgrade it before it runs again";
+        return name + " did not respond to the version check; make sure that it is upgraded before it runs again";
     }
 
     private static void requireAll(String name, List<?> supported, List<String> features) {
         if (!supported.containsAll(features)) {
-            throw CommandFailure.no("not signed: %s cannot read all new forms. Upgrade it first".formatted(name));
+            throw CommandFailure.no(
+                    ("amendment not signed: %s does not support all protocol features that the amendment"
+                                    + " enables. Upgrade that program and try again")
+                            .formatted(name));
         }
     }
 
@@ -83,8 +87,8 @@ final class UpgradeCheck {
      */
     private static Optional<List<?>> fetchFeatures(URI management) {
         if (!Set.of("http", "https").contains(String.valueOf(management.getScheme())) || management.getHost() == null) {
-            throw CommandFailure.usage(
-                    "--program: %s is not an address such as http://10.0.0.7:9400".formatted(management));
+            throw CommandFailure.usage("--program: %s is not a valid HTTP or HTTPS URL (example: http://10.0.0.7:9400)"
+                    .formatted(management));
         }
         return Blocking.run(vertx -> new BoundedClient(vertx, TIMEOUT, MAX_BYTES)
                 .get(management.resolve("/version").toString(), Map.of())

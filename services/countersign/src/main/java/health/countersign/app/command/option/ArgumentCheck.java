@@ -33,7 +33,7 @@ public final class ArgumentCheck {
         try {
             return parser.apply(text);
         } catch (IllegalArgumentException invalid) {
-            throw CommandFailure.usage(text + " is not the id of " + kind, invalid);
+            throw CommandFailure.usage("'" + text + "' is not a valid id for " + kind, invalid);
         }
     }
 }

@@ -39,17 +39,20 @@ public final class CallerOptions {
     @Option(
             names = "--as",
             paramLabel = "ORGANIZATION",
-            description = "Organization to speak for, through its own service. Default: the only one in --dir, or "
-                    + DEFAULT_ORGANIZATION + ".")
+            description = "Organization to act as; requests go to its own service. Default:"
+                    + " the only organization in --dir, or " + DEFAULT_ORGANIZATION + ".")
     private String organization;
 
-    @Option(names = "--url", paramLabel = "URL", description = "Address of the service. Default: its address in --dir.")
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description = "URL of the service. Default: the URL recorded in --dir.")
     private URI url;
 
     @Option(
             names = "--token",
             paramLabel = "TOKEN",
-            description = "Token to use. Default: a new one from the issuer in --dir.")
+            description = "Access token to use. Default: a new token from the issuer in --dir.")
     private String token;
 
     /** Returns the {@code --dir} option, which names the local consortium directory. */
@@ -207,7 +210,7 @@ public final class CallerOptions {
             throw unchecked;
         } catch (Exception unreachable) { // futures rethrow socket errors as undeclared checked exceptions
             throw CommandFailure.unreachable(
-                    "%s cannot be reached: %s".formatted(service, unreachable.getMessage()), unreachable);
+                    "cannot reach %s: %s".formatted(service, unreachable.getMessage()), unreachable);
         }
     }
 }

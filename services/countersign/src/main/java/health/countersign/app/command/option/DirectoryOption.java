@@ -34,7 +34,8 @@ public final class DirectoryOption {
         Path file = files().addresses();
         if (!Files.exists(file)) {
             throw CommandFailure.unreachable(
-                            "no consortium was started in %s: choose another directory with --dir".formatted(directory),
+                            "no consortium has been started in %s; choose another directory with --dir"
+                                    .formatted(directory),
                             null)
                     .withHint("up", ", or start one there: " + ShellCommand.of("up", "--dir", directory));
         }

@@ -25,7 +25,7 @@ public final class LedgerOptions {
     @Option(
             names = "--ledger",
             paramLabel = "URL",
-            description = "API address of a ledger node. Default: the one in --dir.")
+            description = "API URL of a ledger node. Default: the URL recorded in --dir.")
     private URI ledger;
 
     public boolean hasConsortium() {

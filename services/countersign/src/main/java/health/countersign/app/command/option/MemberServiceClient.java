@@ -55,9 +55,10 @@ public final class MemberServiceClient {
             return ConsortiumFile.read(file, ed25519);
         } catch (IOException unreadable) {
             throw CommandFailure.usage(
-                    "cannot read %s: name your consortium's directory with --dir".formatted(file), unreadable);
+                    "cannot read %s; specify your consortium directory with --dir".formatted(file), unreadable);
         } catch (MalformedException | MalformedJsonException damaged) {
-            throw CommandFailure.usage("%s cannot be used: %s".formatted(file, damaged.getMessage()), damaged);
+            throw CommandFailure.usage(
+                    "%s is not a valid consortium file: %s".formatted(file, damaged.getMessage()), damaged);
         }
     }
 
@@ -73,7 +74,9 @@ public final class MemberServiceClient {
             return ConsortiumHistory.of(founded, amendments, ed25519);
         } catch (FoundingException invalid) {
             throw new CommandFailure(
-                    ExitCode.NO, "%s is not to be believed: %s".formatted(service, invalid.getMessage()), invalid);
+                    ExitCode.NO,
+                    "the amendments returned by %s failed verification: %s".formatted(service, invalid.getMessage()),
+                    invalid);
         }
     }
 
@@ -103,7 +106,8 @@ public final class MemberServiceClient {
                 service,
                 vertx -> CallerOptions.client(vertx, service, () -> "none").get(AMENDMENTS));
         if (NO_SUCH_ROUTE.contains(response.status())) {
-            throw CommandFailure.no("the service at %s knows no amendments: upgrade it first".formatted(service));
+            throw CommandFailure.no(
+                    "the service at %s does not support amendments; upgrade it first".formatted(service));
         }
         return CallerOptions.requireSuccess(response);
     }
@@ -134,11 +138,12 @@ public final class MemberServiceClient {
                 .getJsonArray("stranded");
         List<String> lines = new ArrayList<>();
         for (JsonObject section : StatusFormatter.objects(sections)) {
-            lines.add("The section %s could no longer be written and approved on %s, until they get other parties"
+            lines.add(("After this amendment, changes to section %s cannot be written and approved on %s"
+                            + " until the parties are changed")
                     .formatted(section.getString("section"), StatusFormatter.count(section.getLong("count"), "card")));
             section.getJsonArray("cards").forEach(card -> lines.add("  " + card));
         }
-        return lines.isEmpty() ? List.of("Every card can still be written and approved") : lines;
+        return lines.isEmpty() ? List.of("Changes can still be written and approved on every card") : lines;
     }
 
     /**
@@ -161,7 +166,7 @@ public final class MemberServiceClient {
                     StrictObjectReader.of(StrictJson.read(response.body().getBytes(), LIMITS)));
         } catch (MalformedException | MalformedJsonException malformed) {
             throw new CommandFailure(
-                    ExitCode.NO, "the service's answer cannot be used: " + malformed.getMessage(), malformed);
+                    ExitCode.NO, "invalid response from the service: " + malformed.getMessage(), malformed);
         }
     }
 }

@@ -24,7 +24,7 @@ public record StatusFormatter(JsonObject status) {
     /** Returns a line for each member, with the age of its keys. */
     public List<String> members(ConsortiumHistory history) {
         return history.latest().document().organizations().stream()
-                .map(member -> "  %-16s %s (%s); keys of version %d%s"
+                .map(member -> "  %-16s %s (%s); keys in use since version %d%s"
                         .formatted(
                                 member.id(),
                                 AgreementFormatter.oneLine(member.name()),
@@ -70,8 +70,8 @@ public record StatusFormatter(JsonObject status) {
             return "SILENT since %s, for %s".formatted(time(since), formatDuration(now() - since));
         }
         return member.containsKey("lastHeard")
-                ? "last heard %s ago".formatted(formatDuration(now() - member.getLong("lastHeard")))
-                : "not heard yet";
+                ? "last seen %s ago".formatted(formatDuration(now() - member.getLong("lastHeard")))
+                : "not seen yet";
     }
 
     /** Returns lines that list the pending changes and amendments, and the organizations that they are waiting for. */
@@ -79,7 +79,7 @@ public record StatusFormatter(JsonObject status) {
         List<String> lines = new ArrayList<>();
         for (JsonObject each : list("waiting")) {
             JsonArray awaited = each.getJsonArray("awaiting");
-            lines.add("  %s of the section %s, for %s; the oldest for %s"
+            lines.add("  %s in section %s, waiting for %s; the oldest has waited %s"
                     .formatted(
                             count(each.getLong("changes"), "change"),
                             each.getString("section"),
@@ -87,7 +87,7 @@ public record StatusFormatter(JsonObject status) {
                             formatDuration(now() - each.getLong("since"))));
         }
         for (JsonObject each : list("pending")) {
-            lines.add("  an amendment, for "
+            lines.add("  an amendment, waiting for "
                     + (each.getBoolean("counts")
                             ? "batch signatures and the ledger"
                             : names(each.getJsonArray("missing"))));

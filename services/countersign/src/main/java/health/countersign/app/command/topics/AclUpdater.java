@@ -23,9 +23,10 @@ import java.util.stream.Stream;
 /** Grants Kafka ACLs to the current members of the consortium and revokes those of former members. */
 record AclUpdater(Vertx vertx, OperatorSettings settings, Membership membership) {
     private static final String FOUNDERS_ONLY_NOTE =
-            "Kafka shows no amendment in force, so the founders get the rights. If"
-                    + " the consortium was amended and Kafka has lost that: save GET /v1/consortium/amendments of a"
-                    + " member's service in a file, name it as 'amendments' in the settings, and run this again.";
+            "No amendment in effect was found in Kafka, so ACLs are granted to the founders. If the"
+                    + " consortium was amended and Kafka has lost the amendments, save the response to GET"
+                    + " /v1/consortium/amendments from a member's service to a file, set 'amendments' in the"
+                    + " settings to that file, and run this command again.";
 
     /**
      * Updates the ACLs. ACLs that were removed from a member are granted again only if the member is listed in {@code
@@ -44,8 +45,8 @@ record AclUpdater(Vertx vertx, OperatorSettings settings, Membership membership)
         return log.canRead(Topic.CONSORTIUM)
                 .compose(readable -> readable
                         ? log.readAll("operator", Set.of(new TopicLane(Topic.CONSORTIUM, 0)), this::applyBatch)
-                        : Future.failedFuture(new IllegalStateException("the operator may not read "
-                                + Topic.CONSORTIUM.wire() + ", which says who is a member")))
+                        : Future.failedFuture(new IllegalStateException("the operator is not authorized to read topic "
+                                + Topic.CONSORTIUM.wire() + ", which is needed to determine the current members")))
                 .compose(reader -> reader.caughtUp().eventually(reader::close))
                 .eventually(log::close);
     }
@@ -79,17 +80,18 @@ record AclUpdater(Vertx vertx, OperatorSettings settings, Membership membership)
         if (membership.inForce().amendment().isEmpty() && settings.amendments().isEmpty()) {
             notes.add(FOUNDERS_ONLY_NOTE);
         }
-        unknown.forEach(name -> notes.add(name + " keeps its rights: no amendment known here names it, but Kafka may"
-                + " have lost the one that does. If it is no member, remove them with Kafka's tools."));
+        unknown.forEach(name -> notes.add("The ACLs of " + name
+                + " were not revoked: no known amendment lists this organization, but Kafka may have lost"
+                + " the amendment that added it. If it is not a member, remove its ACLs with Kafka's tools."));
         difference.revoked().stream()
                 .map(acl -> Principal.of(acl.entry().principal()))
                 .flatMap(Optional::stream)
                 .distinct()
                 .sorted()
-                .map(lacking ->
-                        ("%s lacks rights that others have. They are not given by themselves, since somebody may have"
-                                        + " taken them away. To give them: --rights --restore %s")
-                                .formatted(lacking, lacking.name()))
+                .map(lacking -> ("%s is missing ACLs that other members have. They are not granted"
+                                + " automatically, because they may have been revoked on purpose."
+                                + " To grant them, use --rights --restore %s")
+                        .formatted(lacking, lacking.name()))
                 .forEach(notes::add);
         return notes;
     }

@@ -29,14 +29,15 @@ import picocli.CommandLine.Option;
         name = "create",
         description = {
             "Creates missing Kafka topics and checks existing ones.",
-            "Each topic has one partition per lane. Repeating the command changes nothing. The settings "
-                    + "file has 'kafka' and 'consortium', written as in the settings of a service. Rights "
-                    + "follow the amendments that Kafka holds, and those in the file that 'amendments' names."
+            "Each topic has one partition per lane. The command is safe to repeat. The settings file"
+                    + " contains 'kafka' and 'consortium', in the same format as a service's settings. ACLs are"
+                    + " based on the amendments stored in Kafka and in the file that the 'amendments' setting"
+                    + " specifies."
         },
         footer = "  countersign topics create --settings operator.yaml --rights",
         exitCodeList = {
-            "0:All topics have the right settings.",
-            "1:A topic has wrong settings, or Kafka denied access.",
+            "0:All topics are configured correctly.",
+            "1:A topic is misconfigured, or Kafka denied access.",
             "2:Invalid usage or invalid settings.",
             "3:Cannot reach Kafka."
         })
@@ -50,15 +51,15 @@ final class CreateTopicsCommand extends ConsoleCommand {
 
     @Option(
             names = "--rights",
-            description = "Also grant access to each member's service, validator and notification service, and "
-                    + "revoke all other rights to the consortium's topics and groups.")
+            description = "Also grant ACLs to each member's service, validator and notification service, and"
+                    + " revoke all other access to the consortium's topics and consumer groups.")
     private boolean rights;
 
     @Option(
             names = "--restore",
             paramLabel = "ORGANIZATION",
             split = ",",
-            description = "With --rights: also give these organizations back what somebody took away from them.")
+            description = "With --rights: also restore the ACLs that were manually revoked from these organizations.")
     private Set<String> restored = Set.of();
 
     @Override
@@ -81,7 +82,7 @@ final class CreateTopicsCommand extends ConsoleCommand {
         try {
             return Epoch.first(ConsortiumFile.read(consortium, Ed25519.preferred()));
         } catch (IOException unreadable) {
-            throw CommandFailure.usage("cannot read " + consortium, unreadable);
+            throw CommandFailure.usage("cannot read the consortium file " + consortium, unreadable);
         }
     }
 
@@ -90,7 +91,8 @@ final class CreateTopicsCommand extends ConsoleCommand {
         for (Amendment amendment : readAmendments(saved)) {
             if (!AmendmentSignatureCounter.isValid(epoch, amendment, Ed25519.preferred())) {
                 throw CommandFailure.usage(
-                        "%s has an amendment that does not count after version %d".formatted(saved, epoch.version()));
+                        "%s contains an amendment that is not a valid successor to consortium version %d"
+                                .formatted(saved, epoch.version()));
             }
             epoch = epoch.next(amendment);
         }
@@ -98,14 +100,14 @@ final class CreateTopicsCommand extends ConsoleCommand {
     }
 
     private static List<Amendment> readAmendments(Path saved) {
-        String message = saved + " is not the answer to GET /v1/consortium/amendments";
+        String message = saved + " does not contain a valid response to GET /v1/consortium/amendments";
         try {
             if (StrictJson.read(Files.readAllBytes(saved), JsonLimits.BODY) instanceof Map<?, ?> response
                     && response.get("amendments") instanceof List<?> all) {
                 return all.stream().map(Amendment::of).toList();
             }
         } catch (IOException unreadable) {
-            throw CommandFailure.usage("cannot read " + saved, unreadable);
+            throw CommandFailure.usage("cannot read the amendments file " + saved, unreadable);
         } catch (MalformedJsonException | MalformedException malformed) {
             throw CommandFailure.usage(message, malformed);
         }

@@ -39,7 +39,7 @@ final class TopicCreation {
         } catch (IllegalStateException mismatch) {
             throw new CommandFailure(ExitCode.NO, mismatch.getMessage(), mismatch);
         } catch (KafkaException unreachable) {
-            throw CommandFailure.unreachable("Kafka: " + unreachable.getMessage(), unreachable);
+            throw CommandFailure.unreachable("Kafka request failed: " + unreachable.getMessage(), unreachable);
         }
     }
 }

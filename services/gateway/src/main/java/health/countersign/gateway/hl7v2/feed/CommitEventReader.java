@@ -71,7 +71,7 @@ final class CommitEventReader {
         }
         if (response.statusCode() != 200) {
             tokens.invalidate(self);
-            return Future.failedFuture("the notification service answered " + response.statusCode());
+            return Future.failedFuture("the notification service returned HTTP " + response.statusCode());
         }
         Promise<List<Event>> result = Promise.promise();
         List<Event> events = new ArrayList<>();

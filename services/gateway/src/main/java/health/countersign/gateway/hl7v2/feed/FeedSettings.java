@@ -26,7 +26,7 @@ public record FeedSettings(
             throw new IllegalArgumentException("'port' must be between 1 and 65535");
         }
         if (events.getHost() == null || !Set.of("http", "https").contains(String.valueOf(events.getScheme()))) {
-            throw new IllegalArgumentException("needs an http or https address as 'events'");
+            throw new IllegalArgumentException("requires an http or https URL for 'events'");
         }
     }
 }

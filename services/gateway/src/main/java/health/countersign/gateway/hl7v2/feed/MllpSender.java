@@ -90,7 +90,8 @@ public final class MllpSender implements MessageFormat {
         return client.connect(settings.port(), settings.host())
                 .compose(socket ->
                         exchange(socket, content, message.numbers().get(0)).eventually(socket::close))
-                .otherwise(failure -> DeliveryResult.waiting("The receiver does not answer: " + failure.getMessage()));
+                .otherwise(failure -> DeliveryResult.waiting(
+                        "The receiving system did not acknowledge the message: " + failure.getMessage()));
     }
 
     private static Future<DeliveryResult> exchange(NetSocket socket, Buffer content, String controlId) {
@@ -102,15 +103,15 @@ public final class MllpSender implements MessageFormat {
                                 .filter(msa -> msa.text(2).equals(controlId))
                                 .ifPresent(msa -> outcome.tryComplete(outcome(ack, msa)))))
                 .exceptionHandler(outcome::tryFail)
-                .closeHandler(closed -> outcome.tryFail("it closed the connection"));
+                .closeHandler(closed -> outcome.tryFail("the connection was closed"));
         socket.write(MllpFrameDecoder.encode(content)).onFailure(outcome::tryFail);
         return outcome.future().timeout(ACK_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     private static DeliveryResult outcome(Hl7Message ack, Segment msa) {
-        String description =
-                "The receiver answered " + msa.text(1) + ": " + msa.first(3).text() + " "
-                        + ack.first("ERR").map(Segment::content).orElse("");
+        String description = "The receiving system responded with " + msa.text(1) + ": "
+                + msa.first(3).text() + " "
+                + ack.first("ERR").map(Segment::content).orElse("");
         return switch (msa.text(1)) {
             case "AA", "CA" -> DeliveryResult.delivered(List.of());
             case "AE", "CE" -> DeliveryResult.refused(description.strip());

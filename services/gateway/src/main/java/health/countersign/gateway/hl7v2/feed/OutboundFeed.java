@@ -85,7 +85,9 @@ public final class OutboundFeed {
 
     /** Health check that fails while the feed cannot follow the changes. */
     public Future<Void> available() {
-        return failing ? Future.failedFuture("the feed is stuck") : Future.succeededFuture();
+        return failing
+                ? Future.failedFuture("the outbound feed cannot read or queue committed changes")
+                : Future.succeededFuture();
     }
 
     public Future<Void> stop() {
@@ -106,7 +108,7 @@ public final class OutboundFeed {
                         LOG.atWarn()
                                 .addKeyValue("feed", mllpSender.name())
                                 .addKeyValue("failure", done.cause().getClass().getSimpleName())
-                                .log("cannot follow the changes; trying again");
+                                .log("failed to read or queue committed changes for an outbound feed; retrying");
                     }
                     failing = done.failed();
                     if (!stopped) {
@@ -125,7 +127,7 @@ public final class OutboundFeed {
         if (event.kind().equals("gap")) {
             LOG.atError()
                     .addKeyValue("feed", mllpSender.name())
-                    .log("changes are left out: the event log no longer has them");
+                    .log("the outbound feed skipped changes that have been deleted from the event log");
         }
         JsonNode data = event.kind().equals("notification")
                 ? Uncheck.get(() -> FhirServer.JSON.readTree(event.data())).path("data")
@@ -158,13 +160,14 @@ public final class OutboundFeed {
             boolean awaited =
                     !trace.has("changes") || !trace.at("/changes/0/final").asBoolean(true);
             if (awaited || ++tries < MAX_TRIES) {
-                return Future.failedFuture(new UnavailableException("The service does not show the change yet."));
+                return Future.failedFuture(
+                        new UnavailableException("The change is not yet available from the organization's service."));
             }
             tries = 0;
             LOG.atWarn()
                     .addKeyValue("feed", mllpSender.name())
                     .addKeyValue("change", change)
-                    .log("a change is left out: the service does not show it");
+                    .log("the outbound feed skipped a change that the organization's service does not return");
             return Future.succeededFuture();
         });
     }

@@ -81,7 +81,7 @@ final class DataTypes {
                                 "individual",
                                 practitioner(value));
                     case "location" -> FhirJsonBuilder.object("location", location(value));
-                    default -> throw new IllegalArgumentException("fields.txt names the unknown type " + type);
+                    default -> throw new IllegalArgumentException("fields.txt contains an unknown type: " + type);
                 });
     }
 
@@ -100,7 +100,7 @@ final class DataTypes {
 
     private <T> Optional<T> warnIfUnknown(Value value, Optional<T> meaning) {
         if (meaning.isEmpty()) {
-            warn(Hl7Error.Code.TABLE_VALUE, value.location(), "The value is not known here, and is left out.");
+            warn(Hl7Error.Code.TABLE_VALUE, value.location(), "The value is not recognized and was omitted.");
         }
         return meaning;
     }
@@ -108,7 +108,7 @@ final class DataTypes {
     Optional<String> dateTime(Value value) {
         Optional<String> time = times.dateTime(value.part(1).text(1));
         if (time.isEmpty() && !value.part(1).isEmpty()) {
-            warn(Hl7Error.Code.DATA_TYPE, value.location(), "This is no date, and is left out.");
+            warn(Hl7Error.Code.DATA_TYPE, value.location(), "The value is not a valid date and was omitted.");
         }
         return time;
     }

@@ -81,7 +81,7 @@ final class DftMapper {
                 .filter(amount -> !amount.isEmpty())
                 .map(amount -> DataTypes.number(amount)
                         .orElseThrow(() -> new InvalidMessageException(
-                                Hl7Error.Code.DATA_TYPE, field.location(), "This is no number."))
+                                Hl7Error.Code.DATA_TYPE, field.location(), "The value is not a valid number."))
                         .decimalValue());
     }
 }

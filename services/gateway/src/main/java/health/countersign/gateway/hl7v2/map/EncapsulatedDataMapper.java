@@ -117,7 +117,7 @@ final class EncapsulatedDataMapper {
             throw new InvalidMessageException(
                     Hl7Error.Code.MISSING,
                     document.first().location(),
-                    "The document has no data in the fifth component.");
+                    "The encapsulated document has no data in OBX-5.5.");
         }
         return attachment(
                 signature(document.data()).orElseGet(() -> declaredContentType(document.first())),
@@ -145,6 +145,6 @@ final class EncapsulatedDataMapper {
 
     private static InvalidMessageException unreadable(Value value) {
         return new InvalidMessageException(
-                Hl7Error.Code.DATA_TYPE, value.location(), "The document is not in the encoding that it names.");
+                Hl7Error.Code.DATA_TYPE, value.location(), "The document data does not match its declared encoding.");
     }
 }

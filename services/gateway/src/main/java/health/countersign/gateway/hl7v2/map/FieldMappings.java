@@ -53,7 +53,7 @@ final class FieldMappings {
     private static List<Value> values(String field, SegmentGroup group) {
         Matcher name = FIELD.matcher(field);
         if (!name.matches()) {
-            throw new IllegalArgumentException("fields.txt names the field " + field);
+            throw new IllegalArgumentException("fields.txt contains an invalid field reference: " + field);
         }
         return group.first(name.group(1)).stream()
                 .flatMap(segment -> segment.all(Integer.parseInt(name.group(2))).stream())

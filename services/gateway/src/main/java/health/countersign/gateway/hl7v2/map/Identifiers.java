@@ -74,7 +74,7 @@ record Identifiers(SenderDefaults defaults, Segment header) {
                 .filter(numbers -> !numbers.isEmpty())
                 .findFirst()
                 .orElseThrow(() -> new InvalidMessageException(
-                        Hl7Error.Code.MISSING, segment.location(fields[0]), "The patient has no number."))
+                        Hl7Error.Code.MISSING, segment.location(fields[0]), "The patient identifier is missing."))
                 .stream()
                 .map(number -> identifier(number.text(5), Optional.of(patientSystem(number)), number.text(1)))
                 .distinct()

@@ -101,7 +101,7 @@ final class ObxValueMapper {
         types.warn(
                 Hl7Error.Code.DATA_TYPE,
                 value.location(),
-                "The value is not of the type in OBX-2, and is kept as a text.");
+                "The value does not match the type in OBX-2 and was stored as a string.");
         return FhirJsonBuilder.object(STRING, value.text());
     }
 

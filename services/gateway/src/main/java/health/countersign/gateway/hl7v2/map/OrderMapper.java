@@ -45,7 +45,7 @@ final class OrderMapper {
                 .or(() -> patient.first("RQD"))
                 .isPresent()) {
             throw new InvalidMessageException(
-                    Hl7Error.Code.MESSAGE_TYPE, "ORC^1", "Orders of medicines, diets and supplies are not supported.");
+                    Hl7Error.Code.MESSAGE_TYPE, "ORC^1", "Medication, diet and supply orders are not supported.");
         }
         OruMapper results = OruMapper.of(context, visit);
         List<ResourceUpdate> entries = new ArrayList<>();
@@ -68,7 +68,7 @@ final class OrderMapper {
                 .orElseThrow(() -> new InvalidMessageException(
                         Hl7Error.Code.MISSING,
                         order.head().location(2),
-                        "The order has neither the placer's nor the filler's number."));
+                        "The order has neither a placer order number nor a filler order number."));
         String control = order.text("ORC", 1);
         boolean ends = Codes.fhir("order-control", control)
                 .filter(status -> !status.equals("active"))

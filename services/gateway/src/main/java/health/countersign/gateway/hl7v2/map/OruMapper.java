@@ -40,7 +40,10 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
         group.all(OBX).stream()
                 .filter(EncapsulatedDataMapper::isEncapsulated)
                 .forEach(obx -> context.types()
-                        .warn(Hl7Error.Code.SEGMENT, obx.location(5), "A document outside a report is left out."));
+                        .warn(
+                                Hl7Error.Code.SEGMENT,
+                                obx.location(5),
+                                "An embedded document was omitted because it is not part of a report."));
         return results(group).stream()
                 .map(result -> {
                     String time = result.head().text(14);

@@ -47,7 +47,9 @@ final class PidMapper {
                 .toList();
         if (old.isEmpty()) {
             throw new InvalidMessageException(
-                    Hl7Error.Code.DATA_TYPE, group.required("MRG").location(1), "The patient is merged with itself.");
+                    Hl7Error.Code.DATA_TYPE,
+                    group.required("MRG").location(1),
+                    "Cannot merge a patient with itself: MRG and PID identify the same patient.");
         }
         surviving.edit(patient -> unlink(patient, old)).edit(patient -> link(patient, old.get(0), "replaces"));
         ResourceUpdate replaced = new ResourceUpdate("Patient", "", old)
@@ -67,7 +69,7 @@ final class PidMapper {
                 .toList();
         if (both.size() != 2) {
             throw new InvalidMessageException(
-                    Hl7Error.Code.SEGMENT, "PID^2", "To unlink patients, a message needs two PID segments.");
+                    Hl7Error.Code.SEGMENT, "PID^2", "An unlink message (A37) must have exactly two PID segments.");
         }
         return Stream.of(0, 1)
                 .map(one -> new ResourceUpdate("Patient", "", both.get(one))

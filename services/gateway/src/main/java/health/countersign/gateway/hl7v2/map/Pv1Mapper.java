@@ -47,7 +47,7 @@ final class Pv1Mapper {
                     .warn(
                             Hl7Error.Code.MISSING,
                             "PV1^1^19",
-                            "The visit has neither number nor time of admission, and is left out.");
+                            "The visit was omitted because it has neither a visit number nor an admission time.");
         }
         Optional<String> eventTime =
                 group.value("EVN", 6).or(() -> group.value("EVN", 2)).flatMap(context.types()::dateTime);

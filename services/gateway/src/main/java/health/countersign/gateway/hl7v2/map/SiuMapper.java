@@ -29,7 +29,10 @@ final class SiuMapper {
                 .filter(number -> !number.isEmpty())
                 .toList();
         if (numbers.isEmpty()) {
-            throw new InvalidMessageException(Hl7Error.Code.MISSING, sch.location(1), "The appointment has no number.");
+            throw new InvalidMessageException(
+                    Hl7Error.Code.MISSING,
+                    sch.location(1),
+                    "The appointment has neither a placer ID (SCH-1) nor a filler ID (SCH-2).");
         }
         ObjectNode mapped =
                 context.fill(new ResourceUpdate("Appointment", ""), group).create();

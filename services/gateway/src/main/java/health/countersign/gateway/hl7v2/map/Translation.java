@@ -78,7 +78,9 @@ public record Translation(List<PatientUpdate> subjects, List<Hl7Error> warnings,
         }
         if (!message.code().equals("ORU") || all.before("PID").first("OBX").isPresent()) {
             throw new InvalidMessageException(
-                    Hl7Error.Code.SEGMENT, "PID^2", "It is not clear which patient the message is about.");
+                    Hl7Error.Code.SEGMENT,
+                    "PID^2",
+                    "Cannot determine which patient (PID segment) the message is about.");
         }
         return all.split("PID");
     }
@@ -115,17 +117,21 @@ public record Translation(List<PatientUpdate> subjects, List<Hl7Error> warnings,
             throw new InvalidMessageException(error.code(), error.location(), error.text());
         });
         if (message.controlId().isEmpty()) {
-            throw new InvalidMessageException(Hl7Error.Code.MISSING, "MSH^1^10", "The message has no control id.");
+            throw new InvalidMessageException(
+                    Hl7Error.Code.MISSING, "MSH^1^10", "The message control ID (MSH-10) is missing.");
         }
         if (message.code().isEmpty()) {
-            throw new InvalidMessageException(Hl7Error.Code.MISSING, "MSH^1^9", "The message has no type.");
+            throw new InvalidMessageException(Hl7Error.Code.MISSING, "MSH^1^9", "The message type (MSH-9) is missing.");
         }
         if (!message.header().text(12).matches("(2\\..*)?")) {
-            throw new InvalidMessageException(Hl7Error.Code.VERSION, "MSH^1^12", "Only versions 2.x are supported.");
+            throw new InvalidMessageException(
+                    Hl7Error.Code.VERSION, "MSH^1^12", "Only HL7 versions 2.x are supported.");
         }
         if (message.first("DSC").filter(more -> !more.text(1).isEmpty()).isPresent()) {
             throw new InvalidMessageException(
-                    Hl7Error.Code.INTERNAL, "DSC^1^1", "A message in fragments is not supported. Send it whole.");
+                    Hl7Error.Code.INTERNAL,
+                    "DSC^1^1",
+                    "Fragmented messages (DSC) are not supported. Send the message in one piece.");
         }
     }
 
@@ -135,22 +141,19 @@ public record Translation(List<PatientUpdate> subjects, List<Hl7Error> warnings,
             throw new InvalidMessageException(
                     Hl7Error.Code.MESSAGE_TYPE,
                     "MSH^1^9",
-                    "The message type is not supported. These are: " + String.join(", ", new TreeSet<>(EVENTS.keySet()))
-                            + ".");
+                    "Unsupported message type. Use one of " + String.join(", ", new TreeSet<>(EVENTS.keySet())) + ".");
         }
         if (!events.contains(message.event()) && !(message.event().isEmpty() && events.size() == 1)) {
             throw new InvalidMessageException(
-                    Hl7Error.Code.EVENT,
-                    "MSH^1^9",
-                    "The event is not supported. These are: " + String.join(", ", events) + ".");
+                    Hl7Error.Code.EVENT, "MSH^1^9", "Unsupported event. Use one of " + String.join(", ", events) + ".");
         }
         if (message.code().equals("DFT") != defaults.bills()) {
             throw new InvalidMessageException(
                     Hl7Error.Code.MESSAGE_TYPE,
                     "MSH^1^9",
                     defaults.bills()
-                            ? "A billing office takes DFT only. Send this message to a hospital's endpoint."
-                            : "A hospital may not write charges. Send DFT to the billing office's endpoint.");
+                            ? "A billing endpoint accepts only DFT." + " Send this message to a hospital's endpoint."
+                            : "A hospital cannot submit charges. Send DFT to the billing office's endpoint.");
         }
     }
 }

@@ -42,14 +42,14 @@ public record Hl7Message(List<Segment> segments, Charset charset, Optional<Hl7Er
         Optional<Charset> charset = CharacterSets.of(
                 declared.isEmpty() ? "" : declared.get(declared.size() - 1).text(), bytes, fallback);
         if (charset.isEmpty()) {
-            String text = "The character set is not known, or the message is not written in it.";
+            String text = "The character set (MSH-18) is unsupported or does not match the message bytes.";
             return new Hl7Message(
                     header, ISO_8859_1, Optional.of(new Hl7Error(Hl7Error.Code.TABLE_VALUE, "MSH^1^18", text)));
         }
         String text = new String(bytes, charset.get());
         List<Segment> segments = split(text, Delimiters.of(text).orElse(delimiters.get()), charset.get(), fallback);
-        Hl7Error tooMany =
-                new Hl7Error(Hl7Error.Code.INTERNAL, "", "A message may have at most " + MAX_SEGMENTS + " segments.");
+        Hl7Error tooMany = new Hl7Error(
+                Hl7Error.Code.INTERNAL, "", "The message exceeds the limit of " + MAX_SEGMENTS + " segments.");
         return new Hl7Message(
                 segments, charset.get(), Optional.of(tooMany).filter(error -> segments.size() > MAX_SEGMENTS));
     }

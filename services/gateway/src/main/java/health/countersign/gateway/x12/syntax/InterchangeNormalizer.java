@@ -47,7 +47,8 @@ public record InterchangeNormalizer(Delimiters delimiters, String text) {
                 throw X12Exception.unreadable(
                         texts.isEmpty()
                                 ? "The file does not begin with an ISA segment of 16 elements."
-                                : "What follows the IEA segment is no ISA segment of 16 elements.");
+                                : "The data after the IEA segment does not begin with an ISA segment"
+                                        + " of 16 elements.");
             }
             at = skipSpace(all, read(all, header, texts));
         } while (at < all.length());
@@ -63,7 +64,7 @@ public record InterchangeNormalizer(Delimiters delimiters, String text) {
                         .formatted(Pattern.quote(terminator), Pattern.quote(header.group(1))))
                 .matcher(all);
         if (!trailer.find(header.end() - 1)) {
-            throw X12Exception.unreadable("The interchange has no IEA segment: the file may be cut off.");
+            throw X12Exception.unreadable("The interchange has no IEA segment. The file may be truncated.");
         }
         StringBuilder text = new StringBuilder("ISA");
         fields[REPETITION] = String.valueOf(NO_REPETITION);
@@ -86,7 +87,7 @@ public record InterchangeNormalizer(Delimiters delimiters, String text) {
         char component = header.group(3).charAt(0);
         char segment = header.group(4) == null ? '\n' : header.group(4).charAt(0);
         if (element == component || element == segment || component == segment) {
-            throw X12Exception.unreadable("The ISA segment names one character for two delimiters.");
+            throw X12Exception.unreadable("The ISA segment uses the same character for two delimiters.");
         }
         char repeats = (repetition + "^!{}")
                 .chars()

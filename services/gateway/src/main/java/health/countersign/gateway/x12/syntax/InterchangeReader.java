@@ -97,7 +97,7 @@ public final class InterchangeReader {
             case SEGMENT_ERROR ->
                 throw X12Exception.unreadable("The segment %s is missing or out of place after segment %d (%s)."
                         .formatted(reader.getText(), count, tag));
-            case ELEMENT_DATA_BINARY -> throw X12Exception.unreadable("Binary data (BIN) is no part of an 837.");
+            case ELEMENT_DATA_BINARY -> throw X12Exception.unreadable("Binary data (BIN) is not allowed in an 837.");
             default -> {}
         }
     }
@@ -138,12 +138,13 @@ public final class InterchangeReader {
         if (!trailer.get(1).matches("0*" + counted)) {
             envelopeErrors.add(new EnvelopeError(
                     countCode,
-                    "%s counts '%s', but there are %d.".formatted(trailer.name(1), trailer.get(1), counted)));
+                    "%s gives a count of '%s', but the actual count is %d."
+                            .formatted(trailer.name(1), trailer.get(1), counted)));
         }
         if (errors.contains(EDIStreamValidationError.CONTROL_REFERENCE_MISMATCH)) {
             envelopeErrors.add(new EnvelopeError(
                     numberCode,
-                    "%s is '%s', which is not the control number of its header."
+                    "%s is '%s', which does not match the control number in the corresponding header segment."
                             .formatted(trailer.name(2), trailer.get(2))));
         }
         return List.copyOf(envelopeErrors);
