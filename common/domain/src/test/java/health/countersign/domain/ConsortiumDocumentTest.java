@@ -30,7 +30,7 @@ class ConsortiumDocumentTest {
 
         assertThatThrownBy(() -> consortium.with(Map.of(Section.MEDICAL, unread)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("none of which reads it");
+                .hasMessageContaining("without approval from any organization that can read the section");
     }
 
     @Test
@@ -46,7 +46,7 @@ class ConsortiumDocumentTest {
 
         assertThatThrownBy(() -> document.resolve(Section.MEDICAL, two, ConsortiumFixture.HOSPITAL_A))
                 .isInstanceOf(UnsatisfiablePolicyException.class)
-                .hasMessageContaining("none of which reads it");
+                .hasMessageContaining("without approval from any organization that can read the section");
         assertThat(document.resolve(Section.MEDICAL, three, ConsortiumFixture.HOSPITAL_A)
                         .satisfiedBy(Set.of(ConsortiumFixture.CLINIC, ConsortiumFixture.INSURER)))
                 .isTrue();

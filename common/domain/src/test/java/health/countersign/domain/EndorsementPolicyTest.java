@@ -78,7 +78,7 @@ class EndorsementPolicyTest {
         assertThat(PolicyParser.parse(longest).text()).isEqualTo("org-0");
         assertThatThrownBy(() -> PolicyParser.parse(longest + " ")).hasMessageContaining("4096 characters");
         assertThatThrownBy(() -> PolicyParser.parse("any(".repeat(1_000_000))).hasMessageContaining("4096 characters");
-        assertThatThrownBy(() -> PolicyParser.parse("any(".repeat(1_000))).hasMessageContaining("3 lists deep");
+        assertThatThrownBy(() -> PolicyParser.parse("any(".repeat(1_000))).hasMessageContaining("3 levels deep");
     }
 
     /** A policy without spaces can be within the length limit as input, but exceed it once it is formatted. */
@@ -91,7 +91,7 @@ class EndorsementPolicyTest {
 
         assertThatThrownBy(() -> PolicyParser.parse(dense))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("as it is printed");
+                .hasMessageContaining("in its canonical form");
     }
 
     @Test

@@ -142,7 +142,8 @@ class ChainsTest {
         assertThatThrownBy(() -> read(A, Set.of("user/Patient.rs"), byResults)).hasMessageStartingWith("forbidden");
         assertThatThrownBy(() -> read(A, Set.of("user/Observation.rs"), "Observation?patient.name=bob"))
                 .hasMessageStartingWith("forbidden");
-        assertThatThrownBy(() -> read("insurer", ALL, byResults)).hasMessageContaining("does not read the section");
+        assertThatThrownBy(() -> read("insurer", ALL, byResults))
+                .hasMessageContaining("does not have read access to the medical section");
         assertThat(ids(read(A, Set.of("user/Observation.rs", "user/Location.rs"), "Observation?subject.name=bob")))
                 .isEmpty();
     }

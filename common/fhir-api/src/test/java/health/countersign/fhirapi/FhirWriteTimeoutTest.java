@@ -166,7 +166,7 @@ class FhirWriteTimeoutTest {
     /** The message must not send users to another hospital when the local broker is the cause. */
     @Test
     void timeoutNamesLocalOutageInsteadOfOtherOrganizations() throws Exception {
-        String others = "Other organizations have not answered yet.";
+        String others = "Other organizations have not responded to the change yet.";
         assertThat(send("/Patient", patient(), "handling=strict").bodyAsString())
                 .contains(others);
         outages = List.of("Kafka does not respond.");

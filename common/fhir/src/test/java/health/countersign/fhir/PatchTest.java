@@ -104,7 +104,8 @@ class PatchTest {
         String end = "{'op':'test','path':'/id','value':'p'}]";
 
         assertThatThrownBy(() -> patched("[" + doubling.repeat(40) + end)).hasMessageContaining("10000000 bytes");
-        assertThatThrownBy(() -> patched("[" + deeper.repeat(70) + end)).hasMessageContaining("64 levels");
+        assertThatThrownBy(() -> patched("[" + deeper.repeat(70) + end))
+                .hasMessageContaining("64 nesting levels");
         assertThatThrownBy(() -> patched("[" + doubling.repeat(1_000) + end)).hasMessageContaining("1000 operations");
     }
 
@@ -160,16 +161,16 @@ class PatchTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "Patient.name|names 2",
-                "Patient.gendre|no element 'gendre'",
-                "Observation.status|for a Observation",
+                "Patient.name|matches 2",
+                "Patient.gendre|does not define an element 'gendre'",
+                "Observation.status|expects the type 'Observation'",
                 "Patient|not the resource itself",
-                "Patient.link.other.resolve()|not supported",
-                "Patient.name[|not supported"
+                "Patient.link.other.resolve()|invalid or unsupported",
+                "Patient.name[|invalid or unsupported"
             })
     void explainsWhyPathDoesNotSelectOneElement(String path, String reason) {
         assertThatThrownBy(() -> byPath("delete", path))
-                .hasMessageStartingWith("Operation 0")
+                .hasMessageStartingWith("Patch operation at index 0")
                 .hasMessageContaining(reason);
     }
 

@@ -69,7 +69,7 @@ class StructureValidatorTest {
 
         assertThat(check(OBSERVATION.formatted(components)))
                 .containsExactly(new ValidationIssue(
-                        "Observation.component[1].value.value", "value", "Write value as a number, without quotes."));
+                        "Observation.component[1].value.value", "value", "value must be a number, without quotes."));
     }
 
     @Test
@@ -102,7 +102,7 @@ class StructureValidatorTest {
     void doesNotEchoInvalidFieldNames() throws JsonProcessingException {
         assertThat(check(PATIENT.formatted("'<script> Jane Doe':1")))
                 .containsExactly(new ValidationIssue(
-                        "Patient", "structure", "Remove the unknown field: Patient has no such field."));
+                        "Patient", "structure", "Remove the unknown field: FHIR does not define it for Patient."));
     }
 
     @Test

@@ -94,8 +94,10 @@ class BaseProfileValidatorTest {
         assertThat(accepted).allSatisfy(result -> assertThat(await(result)).isNotEmpty());
         assertThat(refused.cause())
                 .isInstanceOf(RejectedExecutionException.class)
-                .hasMessage("too many resources wait for validation");
-        assertThat(late.cause()).isInstanceOf(RejectedExecutionException.class).hasMessage("validation has ended");
+                .hasMessage("the FHIR validation queue is full");
+        assertThat(late.cause())
+                .isInstanceOf(RejectedExecutionException.class)
+                .hasMessage("the FHIR validator has been shut down");
     }
 
     @Test

@@ -33,7 +33,7 @@ class XmlToJsonConverterTest {
 
     @ParameterizedTest
     @CsvSource({
-        "<Patient xmlns='http://hl7.org/fhir'><shoe value='43'/></Patient>, shoe is not an element",
+        "<Patient xmlns='http://hl7.org/fhir'><shoe value='43'/></Patient>, FHIR R4 does not allow shoe",
         "<Patient xmlns='http://hl7.org/fhir'><id value='p'></Patient>, not valid XML",
         "<note/>, not a FHIR R4 resource"
     })

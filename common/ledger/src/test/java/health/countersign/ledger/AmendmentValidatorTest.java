@@ -42,9 +42,9 @@ class AmendmentValidatorTest {
     void rejectsAmendmentOfAnotherDocument() {
         TestEpoch rival = FIRST.next(FIRST.amend().without(HOSPITAL_B).agreed());
 
-        assertThat(violation(FIRST, SECOND.amend())).contains("does not follow version 1");
-        assertThat(violation(SECOND, FIRST.amend())).contains("does not follow version 2");
-        assertThat(violation(SECOND, rival.amend())).contains("does not follow version 2");
+        assertThat(violation(FIRST, SECOND.amend())).contains("is not the successor to version 1");
+        assertThat(violation(SECOND, FIRST.amend())).contains("is not the successor to version 2");
+        assertThat(violation(SECOND, rival.amend())).contains("is not the successor to version 2");
     }
 
     @Test
@@ -55,14 +55,15 @@ class AmendmentValidatorTest {
                         FIRST.amend().sealing("any(clinic)"),
                         FIRST.amend().endorsing(Section.MEDICAL, "any(role:medical)"),
                         FIRST.amend().onChain(chain("chain", "two"))))
-                .allSatisfy(amendment -> assertThat(violation(FIRST, amendment)).contains("changes nothing"));
+                .allSatisfy(amendment ->
+                        assertThat(violation(FIRST, amendment)).contains("the first amendment must not change"));
     }
 
     @Test
     void rejectsChangingChainOrDisablingFeature() {
         assertThat(violation(SECOND, SECOND.amend().onChain(chain("other", "one"))))
                 .contains("cannot be changed");
-        assertThat(violation(SECOND, SECOND.amend().features("numbers"))).contains("switched off");
+        assertThat(violation(SECOND, SECOND.amend().features("numbers"))).contains("cannot be disabled");
     }
 
     @Test
@@ -70,7 +71,7 @@ class AmendmentValidatorTest {
         TestEpoch third = SECOND.next(SECOND.amend().without(HOSPITAL_B).agreed());
 
         assertThat(violation(third, third.amend().joining(HOSPITAL_B, "medical")))
-                .contains("was a member before");
+                .contains("is a former member");
     }
 
     @Test
@@ -81,10 +82,12 @@ class AmendmentValidatorTest {
                 /* approval= */ keys.seal(), /* seal= */ keys.approval(), keys.recovery(), keys.wrapping());
         TestEpoch third = SECOND.next(SECOND.amend().rotatingKeys(CLINIC).agreed());
 
-        assertThat(violation(third, third.amend().with(clinic))).contains("a new key of clinic was used before");
-        assertThat(violation(third, third.amend().with(with(PHARMACY, keys)))).contains("pharmacy was used before");
+        assertThat(violation(third, third.amend().with(clinic)))
+                .contains("a new key of clinic has already been used");
+        assertThat(violation(third, third.amend().with(with(PHARMACY, keys))))
+                .contains("pharmacy has already been used");
         assertThat(violation(SECOND, SECOND.amend().with(with(CLINIC, swapped))))
-                .contains("clinic was used before");
+                .contains("clinic has already been used");
     }
 
     @Test
@@ -94,14 +97,16 @@ class AmendmentValidatorTest {
         Organization weak = with(CLINIC, new Organization.Keys(none, keys.seal(), keys.recovery(), keys.wrapping()));
         LedgerChain chain = new LedgerChain("chain", List.of(new LedgerChain.Validator(none, 1)));
 
-        assertThat(violation(SECOND, SECOND.amend().with(weak))).contains("a key of clinic is invalid");
-        assertThat(violation(SECOND, SECOND.amend().onChain(chain))).contains("a validator's key is invalid");
+        assertThat(violation(SECOND, SECOND.amend().with(weak))).contains("a public key of clinic is invalid");
+        assertThat(violation(SECOND, SECOND.amend().onChain(chain)))
+                .contains("the public key of a ledger validator is invalid");
     }
 
     /** Otherwise a majority could redirect the calls meant for a member to itself. */
     @Test
     void rejectsContactForMemberWithoutNewKeys() {
-        assertThat(violation(SECOND, SECOND.amend().withContact(CLINIC))).contains("neither joins nor gets new keys");
+        assertThat(violation(SECOND, SECOND.amend().withContact(CLINIC)))
+                .contains("neither joining nor rotating its keys");
     }
 
     @Test
@@ -110,8 +115,8 @@ class AmendmentValidatorTest {
         Organization verbose = new Organization(CLINIC, "c".repeat(160 * 1024), clinic.roles(), clinic.keys());
 
         assertThat(violation(SECOND, SECOND.amend().sealing("any(clinic, all(clinic, insurer))")))
-                .contains("each once");
-        assertThat(violation(SECOND, SECOND.amend().with(verbose))).contains("larger than 160 KiB");
+                .contains("each organization only once");
+        assertThat(violation(SECOND, SECOND.amend().with(verbose))).contains("exceeds the limit of 160 KiB");
     }
 
     private static String violation(TestEpoch before, TestAmendmentBuilder amendment) {

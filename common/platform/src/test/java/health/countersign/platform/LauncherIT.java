@@ -90,8 +90,9 @@ class LauncherIT {
     @Test
     void reportsAllInvalidSettings() throws Exception {
         assertThat(outputOnExit(2, run(Map.of("COUNTERSIGN_MANAGEMENT_PORT", "many", "COUNTERSIGN_WROD", "sesame"))))
-                .contains("toy: invalid settings:", "COUNTERSIGN_WROD is not known")
-                .contains("COUNTERSIGN_WORD) is missing", "COUNTERSIGN_MANAGEMENT_PORT) must be a whole number");
+                .contains("toy: invalid settings:", "unknown environment variable COUNTERSIGN_WROD")
+                .contains("COUNTERSIGN_WORD) is required but not set")
+                .contains("COUNTERSIGN_MANAGEMENT_PORT) must be an integer");
     }
 
     @Test

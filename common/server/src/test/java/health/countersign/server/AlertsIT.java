@@ -58,11 +58,11 @@ class AlertsIT {
         until(() -> prometheus.firing().contains("CountersignKafkaAway"));
         HttpResponse<Buffer> health = consortium.health("clinic");
         assertThat(health.statusCode()).isEqualTo(200);
-        assertThat(health.bodyAsString()).contains("\"log\":\"down\"", "Kafka does not respond");
+        assertThat(health.bodyAsString()).contains("\"log\":\"down\"", "Kafka is unavailable");
 
         HttpResponse<Buffer> timedOut =
                 await(consortium.post("clinic", "/v1/cards", MemberApiTestBase.change(MemberApiTestBase.patient("p"))));
-        assertThat(timedOut.bodyAsString()).contains("Kafka does not respond");
+        assertThat(timedOut.bodyAsString()).contains("Kafka is unavailable");
 
         await(consortium.node.close());
 

@@ -307,7 +307,9 @@ class AttachmentsIT extends MemberApiTestBase {
             socket.getOutputStream()
                     .write(head.formatted(consortium.token(OWN), Attachment.MAX_BYTES + 1)
                             .getBytes(StandardCharsets.US_ASCII));
-            assertThat(socket.getInputStream()).asString(StandardCharsets.UTF_8).contains("413", "at most 100 MiB");
+            assertThat(socket.getInputStream())
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("413", "size limit of 100 MiB");
         }
     }
 

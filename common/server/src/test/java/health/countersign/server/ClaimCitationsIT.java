@@ -69,8 +69,8 @@ class ClaimCitationsIT extends MemberApiTestBase {
         assertThat(problem.getString("detail"))
                 .contains(
                         "/entries/0/item/0/encounter/0",
-                        "hospital-a responded",
-                        "Only entries that the ledger has confirmed");
+                        "the request to hospital-a failed",
+                        "cannot be cited, because the ledger has not confirmed it");
     }
 
     @Test

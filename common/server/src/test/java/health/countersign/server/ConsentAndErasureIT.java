@@ -62,7 +62,7 @@ class ConsentAndErasureIT extends MemberApiTestBase {
     void rejectsTransactionAboutTwoPatients() throws Exception {
         HttpResponse<Buffer> answer =
                 expect(422, transaction(patient("one"), patient("other").put("birthDate", "1999-09-09")));
-        assertThat(answer.bodyAsString()).contains("Send a transaction for each");
+        assertThat(answer.bodyAsString()).contains("Send one transaction per patient");
     }
 
     @Test
@@ -141,7 +141,7 @@ class ConsentAndErasureIT extends MemberApiTestBase {
         until(() -> arrayAt(proposal("insurer", agreed), "/erasure/receipts").size() == 2);
         assertThat(section("hospital-b", card, "medical")).isEmpty();
         assertThat(read(OWN, "/fhir/Observation?patient=forgotten").encode())
-                .contains("is erased: medical")
+                .contains("have been erased: medical")
                 .doesNotContain("canary");
         assertThat(history(OWN, card).getJsonArray("changes").getJsonObject(1).getString("content"))
                 .isEqualTo("erased");

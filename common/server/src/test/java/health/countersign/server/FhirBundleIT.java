@@ -145,9 +145,9 @@ class FhirBundleIT extends MemberApiTestBase {
         List<String> last = until(
                 () -> statuses(await(send(batch))), all -> all.stream().noneMatch(status -> status.startsWith("202")));
 
-        assertThat(statuses(first)).containsExactly("202 Accepted", "202 Accepted", "422 Patient unknown");
+        assertThat(statuses(first)).containsExactly("202 Accepted", "202 Accepted", "422 Unknown patient");
         assertThat(responses(second, "location")).isEqualTo(responses(first, "location"));
-        assertThat(last).containsExactly("201 Created", "201 Created", "422 Patient unknown");
+        assertThat(last).containsExactly("201 Created", "201 Created", "422 Unknown patient");
         assertThat(total("Condition?patient=" + id)).isEqualTo(2);
     }
 

@@ -235,9 +235,12 @@ class FhirDefaultsIT extends MemberApiTestBase {
                 "GET /Patient/1/%24summary",
                 "GET /Patient/1/Observation",
                 "GET ?_type=Patient")) {
-            assertThat(expectBody(400, request, "")).as(request).contains("'code':'not-supported'", "is not supported");
+            assertThat(expectBody(400, request, ""))
+                    .as(request)
+                    .contains("'code':'not-supported'")
+                    .containsPattern("(is|are) not supported");
         }
-        assertThat(expectBody(405, "DELETE /Observation/1", "")).contains("status entered-in-error", "erasures");
+        assertThat(expectBody(405, "DELETE /Observation/1", "")).contains("status set to entered-in-error", "erasures");
         assertThat(send("DELETE /Patient/1", "").getHeader("allow")).isEqualTo("GET, PATCH, PUT");
     }
 
@@ -284,9 +287,10 @@ class FhirDefaultsIT extends MemberApiTestBase {
         assertThat(expectBody(413, send(A, "POST /Patient", gzip(new byte[30_000_000]), "content-encoding", "gzip")))
                 .contains("decompressed", "http.body-limit");
         expectBody(400, send(A, "POST /Patient", empties, "content-encoding", "gzip"));
-        assertThat(expectBody(413, "POST /Patient", large)).contains("limit for one change is 921600");
+        assertThat(expectBody(413, "POST /Patient", large))
+                .contains("encrypted and encoded change", "exceeds the limit of 921600 bytes");
         assertThat(expectBody(400, "POST /Patient", "{'a':" + "[".repeat(70) + "]".repeat(70) + "}"))
-                .contains("64 levels");
+                .contains("64 nesting levels");
         expectBody(200, "POST /Observation/_search", "code=" + "1234-5,".repeat(2_000) + "1", form);
         assertThat(expectBody(400, "POST /Observation/_search", "code=" + "1".repeat(30_000), form))
                 .contains("24576 bytes");

@@ -160,7 +160,7 @@ class KilledStoreTest {
             statement.execute(insert);
         }
 
-        assertThatThrownBy(() -> open(snapshot)).hasMessageContaining("delete the read model");
+        assertThatThrownBy(() -> open(snapshot)).hasMessageContaining("Delete the read model");
     }
 
     private static CompletableFuture<Integer> add(Database database) {

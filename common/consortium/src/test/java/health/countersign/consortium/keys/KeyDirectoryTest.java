@@ -135,7 +135,7 @@ class KeyDirectoryTest {
 
         assertThatThrownBy(() -> keys().ring())
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("is destroyed, and later.key has no later one");
+                .hasMessageContaining("was destroyed, and later.key contains no newer key");
     }
 
     private KeyDirectory keys() {

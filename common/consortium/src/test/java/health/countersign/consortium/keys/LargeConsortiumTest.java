@@ -100,9 +100,9 @@ class LargeConsortiumTest {
     @Test
     void rejectsUnusablePartnerLists() {
         Map.of(
-                        ids("office-001"), "hospital-001 could open no card",
-                        ids(), "hospital-001 could open no card",
-                        ids("hospital-002", "nobody"), "nobody, who is not a member",
+                        ids("office-001"), "hospital-001 could not open any card",
+                        ids(), "hospital-001 could not open any card",
+                        ids("hospital-002", "nobody"), "nobody, which is not a consortium member",
                         ids("hospital-001", "hospital-002"), "its own partner")
                 .forEach((partners, message) -> {
                     Agreement trial = Agreement.trial(5);
@@ -126,7 +126,7 @@ class LargeConsortiumTest {
                 "embedded");
 
         assertThatThrownBy(() -> document(all))
-                .hasMessageContainingAll("33 organizations would sign batches", "at most 32", COMMITTEE);
+                .hasMessageContainingAll("33 batch signers", "exceed the limit of 32", COMMITTEE);
     }
 
     @Test
@@ -136,7 +136,7 @@ class LargeConsortiumTest {
                 .toList();
 
         assertThatThrownBy(() -> document(Agreement.withDefaults("wordy", founders, "embedded")))
-                .hasMessageContainingAll("could never be amended", "about 18 of these 20 members fit");
+                .hasMessageContainingAll("can never be amended", "about 18 of these 20 members fit");
         assertThat(amended(Agreement.withDefaults("wordy", founders.subList(2, 20), "embedded"))
                         .version())
                 .isEqualTo(2);
@@ -160,7 +160,7 @@ class LargeConsortiumTest {
 
         assertThatThrownBy(builder::build)
                 .isInstanceOf(FoundingException.class)
-                .hasMessageContainingAll("a-hospice could open no card", "--partners");
+                .hasMessageContainingAll("a-hospice could not open any card", "--partners");
         builder.useDefaultPartners();
         ConsortiumDocument next = builder.build().document();
         assertThat(next.sealPolicy()).isEqualTo(many.sealPolicy());

@@ -53,7 +53,7 @@ class LinkReviewTest extends LinkedCardsFixture {
         assertThat(queue(B)).singleElement().satisfies(pair -> {
             assertThat(pair.path("kind").asText()).isEqualTo("unconfirmed-link");
             assertThat(pair.path("linkedBy").toString()).isEqualTo("[\"clinic\"]");
-            assertThat(pair.path("reasons").toString()).contains("The sex differs.");
+            assertThat(pair.path("reasons").toString()).contains("The patients' recorded sex differs.");
             assertThat(pair.path("patients").findValuesAsText("family"))
                     .containsExactlyInAnyOrder("Varnholt", "Quillfeldt");
         });

@@ -206,7 +206,7 @@ public class FeedTest extends NightlyExportFixture {
 
         assertThat(driver.send(
                         sender, List.of(entry(urn(), "POST", "Patient", "identifier=urn:mrn|88001", MONDAY.get(0)))))
-                .containsExactly("403 forbidden The token has no scope to read this type.");
+                .containsExactly("403 forbidden The token has no scope to read this resource type.");
     }
 
     @Test

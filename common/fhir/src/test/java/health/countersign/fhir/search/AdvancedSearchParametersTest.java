@@ -84,7 +84,7 @@ class AdvancedSearchParametersTest {
     @ValueSource(strings = {"heavy", "5|kg", "gt", "xx5", "1e99999"})
     void rejectsInvalidQuantity(String searched) {
         assertThatThrownBy(() -> SearchFilter.of("Observation", "value-quantity", searched))
-                .hasMessageStartingWith("A quantity looks like");
+                .hasMessageStartingWith("Invalid quantity. Expected a value such as");
     }
 
     @Test
@@ -154,6 +154,6 @@ class AdvancedSearchParametersTest {
         assertThatThrownBy(() -> SearchFilter.of("Encounter", "part-of.part-of.part-of.part-of.class", "a"))
                 .hasMessageContaining("at most 3");
         assertThatThrownBy(() -> SearchFilter.of("Provenance", "target.identifier", "a"))
-                .hasMessageContaining("more than 10 types");
+                .hasMessageContaining("more than 10 resource types");
     }
 }

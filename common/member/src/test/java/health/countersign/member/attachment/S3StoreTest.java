@@ -36,7 +36,7 @@ class S3StoreTest extends FileStoreContract {
         server.onUpload = body -> body.appendString("\r\n");
 
         try (FileStore store = open()) {
-            assertThatThrownBy(() -> put(store, BYTES)).hasMessageContaining("gives back other bytes");
+            assertThatThrownBy(() -> put(store, BYTES)).hasMessageContaining("returned different bytes");
         }
     }
 

@@ -106,7 +106,9 @@ class RemoteAuditLogClientTest {
                 "{\"reads\":[],\"earlier\":-1}",
                 "{\"reads\":[{\"at\":1,\"organization\":\"<b>\"}],\"earlier\":0}")) {
             responseBody = malformed;
-            assertThatThrownBy(() -> ask(CLINIC)).as(malformed).hasMessageContaining("returned no list of reads");
+            assertThatThrownBy(() -> ask(CLINIC))
+                    .as(malformed)
+                    .hasMessageContaining("returned a malformed audit log page");
         }
     }
 
@@ -119,6 +121,6 @@ class RemoteAuditLogClientTest {
     void failsIfServiceIsUnavailable() {
         server.close().await();
 
-        assertThatThrownBy(() -> ask(CLINIC)).hasMessageContaining("cannot get a token");
+        assertThatThrownBy(() -> ask(CLINIC)).hasMessageContaining("cannot get an access token");
     }
 }

@@ -78,7 +78,7 @@ class ReadModelReadinessTest {
         Future<Void> ready = start();
 
         until(ready::isComplete);
-        assertThat(ready.cause()).hasMessageContaining("record of who read what is missing");
+        assertThat(ready.cause()).hasMessageContaining("access audit log is missing");
         assertThat(readiness.state()).isEqualTo(State.FILLING);
     }
 

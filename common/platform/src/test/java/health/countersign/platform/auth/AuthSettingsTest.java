@@ -73,12 +73,12 @@ class AuthSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            organization: lab                                                       | for its keys
-            jwks-uri: 'http://login.example/keys'                                   | must be an https address
-            jwks-uri: 'http://localhost.login.example/keys'                         | must be an https address
-            jwks-uri: 'file:///keys.json'                                           | must be an https address
+            organization: lab                                                       | must set exactly one of 'jwks'
+            jwks-uri: 'http://login.example/keys'                                   | must use https
+            jwks-uri: 'http://localhost.login.example/keys'                         | must use https
+            jwks-uri: 'file:///keys.json'                                           | must use https
             jwks: keys.json, organization: lab, organizations: [lab]                | not both
-            jwks: keys.json, smart: {authorization-endpoint: 'https://a.example'}   | is missing: set it
+            jwks: keys.json, smart: {authorization-endpoint: 'https://a.example'}   | is required but not set
             """)
     void rejectsIncompleteOrConflictingSettings(String issuer, String reason) {
         assertThatThrownBy(() -> read(issuer)).hasMessageContaining(reason);

@@ -66,14 +66,14 @@ class JwksCacheTest extends TokenFixture {
 
         assertThatThrownBy(() -> await(keys.read()))
                 .rootCause()
-                .hasMessageMatching("no keys at http.*: HTTP status 302");
+                .hasMessageMatching("cannot fetch the token issuer's keys from http.*: HTTP status 302");
     }
 
     @Test
     void rejectsOversizedResponse() {
         JwksCache keys = keysAt(serve(response -> response.setChunked(true).end("x".repeat(300_000))));
 
-        assertThatThrownBy(() -> await(keys.read())).rootCause().hasMessageContaining("larger than");
+        assertThatThrownBy(() -> await(keys.read())).rootCause().hasMessageContaining("exceeds the limit of");
     }
 
     @Test
@@ -97,7 +97,7 @@ class JwksCacheTest extends TokenFixture {
         Files.write(file, new JsonObject().put("keys", others).toBuffer().getBytes());
         JwksCache keys = new JwksCache(vertx, InstantSource.system(), file.toString(), Duration.ZERO);
 
-        assertThatThrownBy(() -> await(keys.read())).rootCause().hasMessageContaining("no key for RS256, ES256");
+        assertThatThrownBy(() -> await(keys.read())).rootCause().hasMessageContaining("no usable RS256, ES256");
     }
 
     @Test

@@ -100,7 +100,7 @@ class OutboundTokensTest {
     @Test
     void rejectsAScopeWithAnUnknownPlaceholder() {
         assertThatThrownBy(() -> tokens(Map.of("scope", "api://{organization}/.default")))
-                .hasMessageContaining("only the placeholders {scope} and {audience}");
+                .hasMessageContaining("only allowed placeholders are {scope} and {audience}");
     }
 
     @Test

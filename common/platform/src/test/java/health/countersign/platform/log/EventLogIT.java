@@ -155,8 +155,9 @@ class EventLogIT {
 
         eventually(() -> assertThatThrownBy(() -> await(Topics.create(fixture.vertx, fixture.settings, LANES)))
                 .rootCause()
-                .hasMessageContaining("countersign.answers.v1 has message.timestamp.type=CreateTime, not LogAppendTime")
-                .hasMessageContaining("countersign.answers.v1 has max.message.bytes=1000, not 1400000"));
+                .hasMessageContaining(
+                        "countersign.answers.v1 has message.timestamp.type=CreateTime (expected LogAppendTime)")
+                .hasMessageContaining("countersign.answers.v1 has max.message.bytes=1000 (expected 1400000)"));
     }
 
     @Test
@@ -201,7 +202,7 @@ class EventLogIT {
 
     private static String wrongPartitions() {
         return Arrays.stream(Topic.values())
-                .map(topic -> topic.wire() + " has 4 partitions, not 5")
-                .collect(Collectors.joining("; ", "Kafka topics have wrong settings: ", ""));
+                .map(topic -> topic.wire() + " has 4 partitions (expected 5)")
+                .collect(Collectors.joining("; ", "Kafka topics are misconfigured: ", ""));
     }
 }

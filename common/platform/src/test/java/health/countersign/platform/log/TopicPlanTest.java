@@ -77,10 +77,10 @@ class TopicPlanTest {
 
         assertThat(topic.mismatches(LANES - 1, 1, found))
                 .containsExactly(
-                        "countersign.answers.v1 has 7 partitions, not 8",
-                        "countersign.answers.v1 has 1 replicas, not 3",
-                        "countersign.answers.v1 has max.message.bytes=1048588, not 1400000",
-                        "countersign.answers.v1 has min.insync.replicas=1, not 2");
+                        "countersign.answers.v1 has 7 partitions (expected 8)",
+                        "countersign.answers.v1 has 1 replicas (expected at least 3)",
+                        "countersign.answers.v1 has max.message.bytes=1048588 (expected 1400000)",
+                        "countersign.answers.v1 has min.insync.replicas=1 (expected at least 2)");
     }
 
     private static KafkaSettings settings(int replication) {

@@ -165,14 +165,15 @@ class SettingsTest {
                 .satisfiesExactly(
                         problem -> assertThat(problem).startsWith("'organization' (COUNTERSIGN_ORGANIZATION) "),
                         problem -> assertThat(problem).contains("public-door", "must not be negative"),
-                        problem -> assertThat(problem).contains("'password'", "COUNTERSIGN_PASSWORD", "is missing"),
+                        problem -> assertThat(problem)
+                                .contains("'password'", "COUNTERSIGN_PASSWORD", "is required but not set"),
                         problem -> assertThat(problem).contains("longest-wait", "200ms, 5s"),
                         problem -> assertThat(problem).contains("mode", "one of fast, very-safe"),
                         problem -> assertThat(problem).contains("eager", "true or false"),
-                        problem -> assertThat(problem).contains("peers.lab.port", "is missing"),
-                        problem -> assertThat(problem).contains("'colour'", "not known"),
-                        problem -> assertThat(problem).contains("COUNTERSIGN_BROKRES", "not known"),
-                        problem -> assertThat(problem).contains("COUNTERSIGN_EAGER_", "not known"));
+                        problem -> assertThat(problem).contains("peers.lab.port", "is required but not set"),
+                        problem -> assertThat(problem).contains("unknown key 'colour'"),
+                        problem -> assertThat(problem).contains("unknown environment variable COUNTERSIGN_BROKRES"),
+                        problem -> assertThat(problem).contains("unknown environment variable COUNTERSIGN_EAGER_"));
         assertThat(failure).hasMessageNotContainingAny("perhaps", "soon");
     }
 
