@@ -33,7 +33,7 @@ record ChildReplica(ChildProgram program, int port) implements AutoCloseable {
     }
 
     void awaitLeadership() {
-        program.awaitOutput("this replica delivers the webhooks");
+        program.awaitOutput("this replica is now the leader for webhook delivery");
         program.awaitOutput("/v1/subscriptions");
     }
 

@@ -361,12 +361,12 @@ class WebhooksIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     {"url": "http://inside.test/"}                | 422 | address-refused      | webhooks.networks
-                    {"noticeUrl": "https://inside.test/"}         | 422 | address-refused      | no public address
+                    {"noticeUrl": "https://inside.test/"}         | 422 | address-refused      | no public IP address
                     {"url": "https://unknown.test/"}              | 422 | host-unknown         | resolved
                     {"url": "ftp://hooks.test/"}                  | 400 | malformed            | http or https
-                    {"url": "http://me:secret@hooks.test/"}       | 400 | malformed            | no user
+                    {"url": "http://me:secret@hooks.test/"}       | 400 | malformed            | without a user
                     {"secret": "password"}                        | 400 | malformed            | whsec_
-                    {"filters": {}}                               | 400 | malformed            | does not belong
+                    {"filters": {}}                               | 400 | malformed            | unknown field
                     {"filter": {"organizations": ["nobody"]}}     | 400 | filter-unsatisfiable | not a member
                     {"cursor": "yesterday"}                       | 400 | cursor-invalid       | not issued
                     """)

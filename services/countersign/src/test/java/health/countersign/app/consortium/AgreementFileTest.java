@@ -72,7 +72,7 @@ class AgreementFileTest {
     void errorForTooLargeThresholdIncludesLimit() throws Exception {
         Path file = write(AGREEMENT.replace("2 of (lab", "65 of (lab"));
 
-        assertThatThrownBy(() -> AgreementFile.read(file)).hasMessageContainingAll("/seal", "1 to 64");
+        assertThatThrownBy(() -> AgreementFile.read(file)).hasMessageContainingAll("/seal", "between 1 and 64");
     }
 
     @Test
@@ -98,7 +98,7 @@ class AgreementFileTest {
 
         assertThatThrownBy(() -> ConsortiumFolder.openOrCreate(files, agreement))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("lab could open no card");
+                .hasMessageContaining("lab could not open any card");
         assertThat(files.directory()).isEmptyDirectory();
     }
 

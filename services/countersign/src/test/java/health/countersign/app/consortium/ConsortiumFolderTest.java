@@ -230,7 +230,7 @@ class ConsortiumFolderTest {
         assertThatThrownBy(() ->
                         ConsortiumFolder.openOrCreate(files, Agreement.laptop().withLanes(1)))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContainingAll("no consortium.json", "organizations, offline", "copy it back from")
+                .hasMessageContainingAll("no consortium.json", "organizations, offline", "restore consortium.json from")
                 .hasMessageContaining(files.organization(new OrganizationId("billing-office"))
                         .resolve("consortium.json")
                         .toString());
@@ -246,7 +246,7 @@ class ConsortiumFolderTest {
         Files.writeString(key, "the only one");
 
         assertThatThrownBy(() -> ConsortiumFolder.openOrCreate(new ConsortiumFiles(alone), Agreement.laptop()))
-                .hasMessageContaining("move these away");
+                .hasMessageContaining("move these files elsewhere");
 
         assertThat(contents(alone)).containsOnlyKeys(key);
     }

@@ -90,7 +90,7 @@ class FhirFileReaderTest {
 
         assertThat(names(records)).containsExactly("Patient/p", "Patient/p", "Flag/f");
         assertThat(records.failures())
-                .containsExactly(new ReadFailure("standard input", 2, 33, "a comma with nothing after it"));
+                .containsExactly(new ReadFailure("standard input", 2, 33, "trailing comma before a closing bracket"));
     }
 
     @Test
@@ -122,13 +122,13 @@ class FhirFileReaderTest {
         return Stream.of(
                 Arguments.of("", "the file is empty"),
                 Arguments.of(" \n", "the file is empty"),
-                Arguments.of("{\"resourceType\":\"Patient\",}", "a comma with nothing after it"),
-                Arguments.of("{\"resourceType\":\"Patient\"", "it is incomplete"),
-                Arguments.of("// mine\n{}", "a comment"),
-                Arguments.of("```json\n{}\n```", "a code fence"),
-                Arguments.of("{'resourceType':'Patient'}", "a single quote"),
-                Arguments.of("{“resourceType”:1}", "a typographic quote"),
-                Arguments.of("{\"x\":NaN}", "a value that is not a quoted string"),
+                Arguments.of("{\"resourceType\":\"Patient\",}", "trailing comma before a closing bracket"),
+                Arguments.of("{\"resourceType\":\"Patient\"", "the JSON is incomplete"),
+                Arguments.of("// mine\n{}", "comments are not allowed"),
+                Arguments.of("```json\n{}\n```", "unexpected Markdown code fence"),
+                Arguments.of("{'resourceType':'Patient'}", "unexpected single quote"),
+                Arguments.of("{“resourceType”:1}", "unexpected typographic quote"),
+                Arguments.of("{\"x\":NaN}", "invalid value: expected a quoted string"),
                 Arguments.of("{\"x\":1 \"y\":2}", "missing comma"),
                 Arguments.of("{\"x\":1}", "resourceType is missing"),
                 Arguments.of("[1]", "resourceType is missing"));

@@ -54,7 +54,7 @@ class GatewayTest {
                 message("VXU^V04", "1").replace("2.5.1", "2.3"),
                 "MSA|AR|.*ERR|MSH^1^9^200&",
                 message("DFT^P03", "1", "FT1|1"),
-                "MSA|AR|.*may not write charges",
+                "MSA|AR|.*cannot submit charges",
                 message("ORU^R01", "1", "OBR|1|||P", "OBX|1|ED|P||^application^pdf^Base64^%%%"),
                 "MSA|AE|.*ERR||OBX^1^5|102",
                 message("ORU^R01", "1").replace("2.5.1", "2.5.1|||AL"),
@@ -90,7 +90,7 @@ class GatewayTest {
 
             assertThat(GatewayFixture.readAck(socket)).contains("MSA|AA|" + controlId(messages.get(0)));
             assertThat(GatewayFixture.readAck(socket))
-                    .contains("MSA|AR|" + controlId(messages.get(1)), "larger than 100000 bytes");
+                    .contains("MSA|AR|" + controlId(messages.get(1)), "exceeds the limit of 100000 bytes");
             assertThat(GatewayFixture.readAck(socket)).contains("MSA|AA|" + controlId(messages.get(2)));
         }
     }
@@ -195,7 +195,7 @@ class GatewayTest {
                 .doesNotContain("Canary", "Weber", "Number4711");
         assertThatThrownBy(() -> fixture.start(
                         Map.of("journal", Map.of("directory", "journal", "key", GatewayFixture.KEY + "x"))))
-                .hasMessageContaining("another 'journal.key'");
+                .hasMessageContaining("a different 'journal.key'");
         fixture.service.resources.clear();
 
         fixture.start(Map.of("journal", Map.of("directory", "journal", "key", GatewayFixture.KEY, "keep", "0s")));

@@ -264,7 +264,7 @@ class MappingTest {
                 "FT1|1|1||20261221||CG|XR^X-ray|||2||45.00&USD",
                 "FT1|2|2||20261221||CD|XR|||1|45.00&USD");
         fixture.send("bills", charges.getBytes(UTF_8));
-        assertThat(fixture.await(charges, "waiting").path("reason").asText()).contains("No patient has the number");
+        assertThat(fixture.await(charges, "waiting").path("reason").asText()).contains("No patient has the identifier");
 
         fixture.http(
                 "DELETE", "/v1/messages/" + fixture.report(charges).path("id").asText(), "");

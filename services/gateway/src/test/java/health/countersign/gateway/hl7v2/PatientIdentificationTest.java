@@ -37,15 +37,15 @@ class PatientIdentificationTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ORU^R01, Kessling^Bruno|||M, The sex differs.",
+        "ORU^R01, Kessling^Bruno|||M, recorded sex differs.",
         "ORU^R01, Ferrante^Sabine||19840517|F, The given names differ.",
-        "ORU^R01, Ferrante^Odile||19840517|M, The sex differs.",
+        "ORU^R01, Ferrante^Odile||19840517|M, recorded sex differs.",
         "ORU^R01, Ferrante^Odile||19571102|F, The birth dates differ.",
         "ORU^R01, Kessling^Odile|||F, The family names differ.",
         "ADT^A01, Ferrante^Odile||19571102|F, The birth dates differ.",
         "ADT^A08, Ferrante^Remy||19840517|M, The given names differ.",
         "ADT^A31, Kessling^Bruno||19840517|M, The family names differ.",
-        "ADT^A40, Kessling^Bruno||19490101|M, The sex differs.",
+        "ADT^A40, Kessling^Bruno||19490101|M, recorded sex differs.",
         "DFT^P03, Ferrante^Sabine||19840517|F, The given names differ."
     })
     void holdsMessageAboutAnotherPersonWithoutBlockingThePatient(String type, String person, String finding)

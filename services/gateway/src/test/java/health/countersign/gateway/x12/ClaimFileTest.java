@@ -153,12 +153,12 @@ class ClaimFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "*35.50*|*35,50*|Service line 2: SV102 is '35,50', which is no number",
-                "*35.50*|*35.505*|more than two decimals",
-                "D8*20260309|D8*20260230|Service line 1: DTP*472 is '20260230', which is no date",
+                "*35.50*|*35,50*|Service line 2: SV102 is '35,50', which is not a valid number",
+                "*35.50*|*35.505*|more than two decimal places",
+                "D8*20260309|D8*20260230|Service line 1: DTP*472 is '20260230', which is not a valid CCYYMMDD date",
                 "D8*20260309|RD8*20260309-20260301|ends before it begins",
                 "DTP*472|DTP*471|DTP*472 (service date) is missing",
-                "***1:2|***1:3|SV107 points to diagnosis '3', but the claim has 2",
+                "***1:2|***1:3|SV107 points to diagnosis '3', but the number of diagnoses in the claim is 2",
                 "HC:99213:25|99213|SV101 has no procedure code",
                 "19750403|04/03/75|DMG02 is '04/03/75'",
                 "XX*1234567893|24*390000001|NM1*85 (billing provider) has no NPI",
@@ -177,12 +177,12 @@ class ClaimFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "SE*57|SE*56|IK5*R*4|SE01 counts '56', but there are 57",
+                "SE*57|SE*56|IK5*R*4|SE01 gives a count of '56', but the actual count is 57",
                 "SE*57*0001|SE*57*0002|IK5*R*3|SE02 is '0002'",
-                "GE*1*|GE*2*|AK9*R*1*1*0*5|GE01 counts '2'",
+                "GE*1*|GE*2*|AK9*R*1*1*0*5|GE01 gives a count of '2'",
                 "GE*1*4711|GE*1*4710|AK9*R*1*1*0*4|GE02 is '4710'",
                 "HL*4*3|HL*4*2|IK3*HL*36*2000*7|The HL at segment 36",
-                "ST*837|ST*270|IK5*R*1|Only 837",
+                "ST*837|ST*270|IK5*R*1|only 837 is supported",
                 "X222A1|X224A2|IK5*R*I6|005010X224A2"
             })
     void brokenEnvelopeIsRejectedIn999AndStored(String right, String wrong, String segment, String problem) {
@@ -205,9 +205,9 @@ class ClaimFileTest {
 
     @Test
     void reportsIncompleteInterchange() {
-        assertThat(read("").problems().get(0)).contains("does not begin with an ISA");
-        assertThat(read(PROFESSIONAL.substring(0, 900)).problems().get(0)).contains("may be cut off");
-        assertThat(read(PROFESSIONAL + "CLM*1~").problems().get(0)).contains("follows the IEA");
+        assertThat(read("").problems().get(0)).contains("The file does not begin with an ISA");
+        assertThat(read(PROFESSIONAL.substring(0, 900)).problems().get(0)).contains("may be truncated");
+        assertThat(read(PROFESSIONAL + "CLM*1~").problems().get(0)).contains("data after the IEA");
         assertThat(read(PROFESSIONAL.replace("SE*57*0001~", "")).problems().get(0))
                 .contains("SE");
         assertThat(read(PROFESSIONAL.replace("IEA*1*000004711", "IEA*1*000004712"))

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the output of a handover. In these tests, the id of a change is also the state that is reported for it. */
 class HandoverReportTest {
-    private static final String PARTIES = "the parties of the card are clinic, hospice";
+    private static final String PARTIES = "the parties of the card are now clinic, hospice";
 
     private final StringWriter output = new StringWriter();
 
@@ -38,7 +38,7 @@ class HandoverReportTest {
     void undecidedLinkedCardIsNotASuccess() {
         assertThat(print("{change: 'committed', linkedChanges: [{card: 'b', change: 'pending'}]}"))
                 .isEqualTo(ExitCode.NOT_YET);
-        assertThat(output.toString()).contains("linked card b: not decided yet: /v1/proposals/pending");
+        assertThat(output.toString()).contains("linked card b: not decided yet: see /v1/proposals/pending");
     }
 
     @Test

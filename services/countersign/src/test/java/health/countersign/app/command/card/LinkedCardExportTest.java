@@ -72,7 +72,7 @@ class LinkedCardExportTest {
         export(FIRST);
 
         assertThat(exported).containsExactly(FIRST);
-        assertThat(output.toString()).contains("warning: the pack lacks the linked card " + SECOND);
+        assertThat(output.toString()).contains("warning: the pack omits linked card " + SECOND);
     }
 
     @Test
