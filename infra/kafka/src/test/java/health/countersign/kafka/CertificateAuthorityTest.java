@@ -21,7 +21,8 @@ class CertificateAuthorityTest {
         Files.delete(directory.resolve("ca.pem"));
 
         assertThatThrownBy(() -> CertificateAuthority.in(directory, InstantSource.system()))
-                .hasRootCauseMessage(key + ": put ca.pem back beside it, or move the key away for a new authority");
+                .hasRootCauseMessage(key + ": ca.pem is missing next to this key; restore it, or remove the key to"
+                        + " create a new certificate authority");
 
         assertThat(key).hasContent(before);
     }

@@ -53,7 +53,7 @@ class CertificateIT {
             assertThat(failure(append(log))).hasRootCauseInstanceOf(Exception.class);
 
             eventually(() -> assertThat(failure(log.available()))
-                    .hasMessageContaining("our certificate CN=clinic,OU=member expired at " + expired)
+                    .hasMessageContaining("the client certificate CN=clinic,OU=member expired at " + expired)
                     .hasMessageContaining("replace it in")
                     .hasMessageContaining("clinic.member.pem"));
             assertThat(logCapture.messages()).anyMatch(message -> message.contains("expired at " + expired));
@@ -107,7 +107,7 @@ class CertificateIT {
                     Settings.of(StreamsSettings.class, Map.of("directory", directory.toString())),
                     settings));
             until(() -> logCapture.messages().stream()
-                    .anyMatch(message -> message.contains("our certificate CN=insurer,OU=validator expired")));
+                    .anyMatch(message -> message.contains("the client certificate CN=insurer,OU=validator expired")));
             assertThat(failure(lanes.running())).isNotNull();
 
             authority.issue(validator, Duration.ofDays(1));
@@ -128,8 +128,9 @@ class CertificateIT {
         Throwable failure = failure(brokers.createTopics(brokers.settingsWith(transport)));
 
         assertThat(failure)
-                .hasMessageStartingWith("Kafka rejected our credentials (")
-                .hasMessageContaining("our certificate is CN=clinic,OU=member, valid until " + other.expiry(CLINIC));
+                .hasMessageStartingWith("Kafka authentication failed (")
+                .hasMessageContaining(
+                        "the client certificate is CN=clinic,OU=member, valid until " + other.expiry(CLINIC));
     }
 
     @Test
@@ -140,8 +141,8 @@ class CertificateIT {
         Throwable failure = failure(brokers.createTopics(brokers.settingsWith(transport)));
 
         assertThat(failure)
-                .hasMessageStartingWith("Kafka rejected our credentials (")
-                .hasMessageEndingWith("we have no readable client certificate");
+                .hasMessageStartingWith("Kafka authentication failed (")
+                .hasMessageEndingWith("the client certificate is missing or unreadable");
     }
 
     @Test
@@ -152,7 +153,7 @@ class CertificateIT {
 
         Throwable failure = failure(brokers.createTopics(brokers.settingsWith(transport)));
 
-        assertThat(failure).hasMessageStartingWith("Kafka rejected our credentials (");
+        assertThat(failure).hasMessageStartingWith("Kafka authentication failed (");
     }
 
     private static Future<?> append(EventLog log) {

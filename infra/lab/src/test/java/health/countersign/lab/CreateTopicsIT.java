@@ -43,12 +43,12 @@ class CreateTopicsIT {
     void reportsMisconfiguredTopic() throws Exception {
         create("");
 
-        create("replication: 3").is(ExitCode.NO, Topic.PROPOSALS.wire() + " has 1 replicas, not 3");
+        create("replication: 3").is(ExitCode.NO, Topic.PROPOSALS.wire() + " has 1 replicas (expected at least 3)");
     }
 
     @Test
     void reportsUnknownSetting() throws Exception {
-        create("replicas: 3").is(ExitCode.USAGE, "'kafka.replicas' in the file is not known");
+        create("replicas: 3").is(ExitCode.USAGE, "unknown key 'kafka.replicas' in the settings file");
     }
 
     private CommandResult create(String extraSetting) throws Exception {

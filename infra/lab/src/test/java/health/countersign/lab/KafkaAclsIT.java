@@ -95,7 +95,7 @@ class KafkaAclsIT {
 
     @Test
     void aclsFollowAmendments() throws Exception {
-        assertThat(grant(Map.of(), first.epoch().members())).contains("the founders get the rights");
+        assertThat(grant(Map.of(), first.epoch().members())).contains("ACLs are granted to the founders");
 
         Amendment joining = third.amendment();
         append(new AmendmentSigned(second.amendment()), new EpochEntered(second.witness(0, HOSPITAL_A)));
@@ -133,7 +133,7 @@ class KafkaAclsIT {
                 .all()
                 .get();
 
-        assertThat(grant(Map.of(), third.epoch().members())).contains("hospice keeps its rights");
+        assertThat(grant(Map.of(), third.epoch().members())).contains("The ACLs of hospice were not revoked");
     }
 
     private void aclsAreRestoredFromSavedAmendments() throws Exception {
@@ -141,7 +141,7 @@ class KafkaAclsIT {
         Amendment unsigned = third.amendment().withSignatures(List.of());
 
         assertThat(run(saveAmendments(second.amendment(), unsigned))).isEqualTo(ExitCode.USAGE);
-        assertThat(commandResult.text()).contains("does not count after version 2");
+        assertThat(commandResult.text()).contains("is not a valid successor to consortium version 2");
         grant(
                 saveAmendments(second.amendment(), third.amendment()),
                 third.epoch().members());

@@ -97,7 +97,7 @@ class NewConsortiumIT {
 
         assertThat(List.of(unread.exit(), malformed.exit())).containsOnly(ExitCode.USAGE);
         assertThat(unread.text()).contains("cannot read the consortium file").doesNotContain("\tat ");
-        assertThat(malformed.text()).contains("x is not the id of a card");
+        assertThat(malformed.text()).contains("'x' is not a valid id for a card");
         assertThat(directory).isEmptyDirectory();
     }
 

@@ -97,7 +97,7 @@ class RecordQuestionsIT {
         openAttackedRecord(INSURER);
 
         Locator refused = region("Not accepted").locator("li").filter(having("Payment $120.00"));
-        assertThat(refused.first()).containsText("The same payment of the claim is already recorded.");
+        assertThat(refused.first()).containsText("This payment has already been recorded for the claim.");
     }
 
     @Test

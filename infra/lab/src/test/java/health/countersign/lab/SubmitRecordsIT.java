@@ -145,7 +145,7 @@ class SubmitRecordsIT {
         assertThat(again.exit()).as(again.text()).isEqualTo(ExitCode.OK);
         assertThat(again.text()).contains("committed        0", "already there    5");
         assertThat(other.exit()).as(other.text()).isEqualTo(ExitCode.NO);
-        assertThat(other.text()).contains("committed        1", "its type is not supported: Slot", "entry 3 of");
+        assertThat(other.text()).contains("committed        1", "unsupported resource type: Slot", "entry 3 of");
         assertThat(otherAgain.text()).contains("committed        0", "already there    2");
         assertThat(List.of(again.card(), other.card(), otherAgain.card())).containsOnly(first.card());
         assertThat(cli.run("card", first.card(), "--json").text())
@@ -198,7 +198,7 @@ class SubmitRecordsIT {
         CommandResult result = cli.run("submit", "--card", card, histology.toString());
 
         assertThat(result.exit()).as(result.text()).isEqualTo(ExitCode.OK);
-        assertThat(result.text()).containsPattern("remarks: .*visit.*\\(.*-visit at /entries/0");
+        assertThat(result.text()).containsPattern("remark from .*: .*visit.*\\(.*-visit at /entries/0");
         assertThat(output("card", card)).contains("histology Mar 12, 2026").containsPattern("Remark of .*: .* visit");
 
         Files.writeString(histology, Files.readString(histology).replace("03-12", "03-01"));

@@ -226,7 +226,7 @@ class X12ClaimsIT {
 
         submit(claim("S", "1", "100", ""));
         JsonObject waiting = awaitReason("S", "visit-ambiguous: The patient has 2 visits");
-        String named = waiting.getString("reason").replaceAll(".*(Encounter/\\w+) from 2026-03-09T15.*", "$1");
+        String named = waiting.getString("reason").replaceAll(".*(Encounter/\\w+) starting 2026-03-09T15.*", "$1");
         Buffer corrected = Buffer.buffer(Files.readString(claim("S", "1", "100", "NTE*ADD*VISIT " + named + "~")));
         client(GATEWAY)
                 .post("/v1/messages/" + waiting.getString("id") + "/resend", corrected, Map.of())

@@ -64,7 +64,7 @@ class ManagedProcessTest {
 
         assertThatThrownBy(() -> started.await("listens", TIMEOUT, () -> false))
                 .isInstanceOf(ProcessFailedException.class)
-                .hasMessageContaining("worker ended before it listens")
+                .hasMessageContaining("worker exited before it listens")
                 .hasMessageContaining("no such database");
     }
 
@@ -98,7 +98,7 @@ class ManagedProcessTest {
     void reportsMissingProgramWithInstallHint() {
         assertThatThrownBy(() -> ExecutableLocator.require("no-such-program", "apt-get install it"))
                 .isInstanceOf(MissingProgramException.class)
-                .hasMessage("needs 'no-such-program', which is not on the PATH: apt-get install it");
+                .hasMessage("required program 'no-such-program' is not on the PATH: apt-get install it");
     }
 
     private ManagedProcess start(String script) {

@@ -101,7 +101,7 @@ class SqliteStoreTest extends StoreContract {
     void explainsRemedyForTablesOfUnreleasedBuild() throws Exception {
         write(session -> session.update("UPDATE other.%s SET checksum = checksum + 1".formatted(Migrations.HISTORY)));
 
-        assertThatThrownBy(() -> Database.open(settings())).hasMessageContaining("delete it");
+        assertThatThrownBy(() -> Database.open(settings())).hasMessageContaining("Delete it");
     }
 
     @Test

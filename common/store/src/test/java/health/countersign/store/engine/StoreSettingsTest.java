@@ -106,23 +106,23 @@ class StoreSettingsTest {
     void requiresExactlyOneDatabase() {
         assertThatThrownBy(() -> read(Map.of()))
                 .isInstanceOf(SettingsException.class)
-                .hasMessageContaining("needs either 'sqlite' or 'postgres', and not both");
+                .hasMessageContaining("exactly one of 'sqlite' and 'postgres' must be set");
         assertThatThrownBy(() -> read(Map.of(
                         "COUNTERSIGN_STORE_SQLITE_FILE", "/var/lib/view.db",
                         "COUNTERSIGN_STORE_POSTGRES_URL", URL,
                         "COUNTERSIGN_STORE_POSTGRES_USER", "clinic")))
-                .hasMessageContaining("needs either 'sqlite' or 'postgres', and not both");
+                .hasMessageContaining("exactly one of 'sqlite' and 'postgres' must be set");
     }
 
     @ParameterizedTest
     @CsvSource({
         "URL, jdbc:mysql://db.example/view, must begin with jdbc:postgresql://",
         "URL, jdbc:postgresql://db.example/v?password=secret, must not contain a user or a password",
-        "SCHEMA, Clinic; DROP, must be lower-case letters",
-        "READERS, 0, must be 1 to 100",
+        "SCHEMA, Clinic; DROP, must contain only lowercase letters",
+        "READERS, 0, must be between 1 and 100",
         "TIMEOUTS_LOCK, 10ms, every timeout must be at least 1s",
-        "TIMEOUTS_SOCKET, 30s, must be longer than 'statement' and 'lock'",
-        "MIGRATOR_USER, clinic, must differ from 'user'"
+        "TIMEOUTS_SOCKET, 30s, must be longer than the 'statement' and 'lock' timeouts",
+        "MIGRATOR_USER, clinic, name a different database user than 'user'"
     })
     void rejectsInvalidValueWithoutEchoingIt(String setting, String value, String message) {
         Map<String, String> environment = new HashMap<>(

@@ -83,7 +83,7 @@ class EmbeddedLedgerNodeTest {
     void rejectsMalformedJsonWithReason() throws Exception {
         assertThat(post("{")).contains("Failed to decode JSON object");
         assertThat(post("")).contains("Failed to decode JSON object");
-        assertThat(post("{\"a\":1,\"a\":2}")).contains("a key occurs twice");
+        assertThat(post("{\"a\":1,\"a\":2}")).contains("an object has a duplicate key");
         assertThat(post("[]")).contains("Invalid transaction schema");
         assertThat(post("{\"id\":\"" + "0".repeat(64) + "\",\"metadata\":{\"n\":0.5}}"))
                 .contains("InvalidHash");

@@ -72,7 +72,7 @@ class LedgerQueriesTest {
     void nodeDescribesItself() throws Exception {
         JsonObject root = running.client().object("/");
 
-        assertThat(root.getString("warning")).contains("one node").contains("no Byzantine fault tolerance");
+        assertThat(root.getString("warning")).contains("single node").contains("no Byzantine fault tolerance");
         assertThat(root.getJsonObject("api").getJsonObject("v1").getString("streams"))
                 .isEqualTo(running.node().streamUri().toString());
         assertThat(running.client().array("/api/v1/validators")).hasSize(1);

@@ -167,7 +167,7 @@ class InvariantCheckerTest {
         assertThat(InvariantChecker.check(folder)).singleElement().satisfies(violation -> {
             assertThat(violation.invariant()).isEqualTo("I11");
             assertThat(violation.message())
-                    .contains("card c stands still after LOSE_VIEW: 1 of 2 changes", "correction by clinic, third");
+                    .contains("card c is stalled after LOSE_VIEW: 1 of 2 changes", "correction by clinic, third");
         });
     }
 

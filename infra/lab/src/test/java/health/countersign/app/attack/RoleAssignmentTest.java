@@ -38,6 +38,6 @@ class RoleAssignmentTest {
         assertThat(roleAssignment.colleague().value()).isEqualTo("ward");
         assertThatThrownBy(roleAssignment::billing)
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("no organization of this consortium has the role 'billing'");
+                .hasMessageContaining("no organization in this consortium has the role 'billing'");
     }
 }

@@ -21,7 +21,7 @@ class ProgramProcessTest {
 
         program.stop();
 
-        assertThatThrownBy(program::restart).hasMessage("broker was stopped for good");
+        assertThatThrownBy(program::restart).hasMessage("cannot restart broker: it was stopped permanently");
         assertThat(program.process().isAlive()).isFalse();
     }
 }

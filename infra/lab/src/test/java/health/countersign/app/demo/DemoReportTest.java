@@ -72,7 +72,7 @@ class DemoReportTest {
                 .anyMatch(line -> line.contains("PROBLEM") && line.contains("c2"))
                 .last()
                 .asString()
-                .contains("NOT as it must be");
+                .contains("some checks FAILED");
     }
 
     @Test
@@ -84,7 +84,7 @@ class DemoReportTest {
                 .isTrue();
         assertThat(report(importTally, Optional.of("c1"), flawed("c0"), flawed("c0"))
                         .problems())
-                .containsExactly("verifying did not find the change that lacks its quorum");
+                .containsExactly("verification did not detect the change that was committed without a quorum");
     }
 
     private static LedgerReport flawed(String change) {

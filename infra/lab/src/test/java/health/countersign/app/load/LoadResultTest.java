@@ -16,7 +16,8 @@ class LoadResultTest {
     @Test
     void eachOrganizationHasItsShareOfTheProcessorTime() {
         assertThat(lines(new ResourceCounters.Counts(10, 10, 900)))
-                .anyMatch(line -> line.matches("each organization +2[.,]00 ms .* 100 ms, shared by 50"))
+                .anyMatch(line -> line.matches(
+                        "each organization +2[.,]00 ms .* \\(100 ms in total, shared by 50 organizations\\)"))
                 .anyMatch(line -> line.matches("event log +900 bytes .*"));
     }
 

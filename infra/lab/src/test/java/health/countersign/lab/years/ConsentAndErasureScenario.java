@@ -101,7 +101,9 @@ final class ConsentAndErasureScenario {
         String refused = propose();
         answer("lab", "refuse --keep-until 2999-12-31", refused);
         CommandResult end = consortium.run("erasure status %s --dir @hospice --wait 180".formatted(refused));
-        assertThat(end.text()).contains("rejected").containsPattern("lab +refused: must keep it until 2999-12-31");
+        assertThat(end.text())
+                .contains("rejected")
+                .containsPattern("lab +refused: must retain the data until 2999-12-31");
         hospice.awaitEntries(card, BEFORE, DURING, AFTER);
 
         erasure = propose();

@@ -137,7 +137,8 @@ class LargeDocumentIT {
             stored.write(intact ^ 1);
         }
         assertThatThrownBy(() -> digest(download())).isInstanceOf(IOException.class);
-        assertThat(consortium.service("lab").process().logTail(50)).contains("the file of an attachment is damaged");
+        assertThat(consortium.service("lab").process().logTail(50))
+                .contains("an attachment file is corrupt or missing");
         await().pollInterval(Duration.ofSeconds(2))
                 .atMost(MultiHostConsortium.TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)

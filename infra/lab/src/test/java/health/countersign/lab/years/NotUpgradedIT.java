@@ -71,7 +71,7 @@ class NotUpgradedIT {
             ManagedProcess validator = startRelease(AnyProgram.VALIDATOR);
             String fingerprint = consortium.propose("ward", "").fingerprint();
             String signing = "consortium agree @ward/amendment.json --dir @clinic --fingerprint " + fingerprint;
-            assertThat(consortium.run(signing).text()).contains("knows no amendments: upgrade it first");
+            assertThat(consortium.run(signing).text()).contains("does not support amendments; upgrade it first");
             ward.awaitEntries(card, clinic.addObservation(card));
 
             upgrade(old);

@@ -138,7 +138,7 @@ class TenYearsIT {
         assertThat(consortium.succeed("consortium status --dir @ward").text())
                 .contains(
                         "Signed by lab, ward",
-                        "Without the old recovery key: lab",
+                        "Signed without the old recovery key: lab",
                         "Missing: clinic, hospice, practice");
         consortium.agree(draft.fingerprint(), "clinic", "hospice", "practice");
         consortium.awaitNextVersion();
@@ -194,7 +194,7 @@ class TenYearsIT {
 
     private void oneLeavesAndOneIsExpelled() {
         CommandResult leaving = consortium.amend("clinic", "--remove clinic", "lab", "ward");
-        assertThat(leaving.text()).contains("The section consent could no longer be written and approved", old.id());
+        assertThat(leaving.text()).contains("changes to section consent cannot be written and approved", old.id());
         consortium.amend("ward", "--remove practice", "hospice", "lab");
         MemberApiDriver expelled = consortium.driver("practice");
         String later = ward.addObservation(withoutHistory);
@@ -208,9 +208,10 @@ class TenYearsIT {
                 .isEqualTo(403);
         infrastructure.grantAcls(consortium);
         assertThat(consortium.succeed("consortium status --dir @hospice").text())
-                .contains("All lanes are at version 13", "signed by 2 of (hospice, lab, ward)", "No amendment waits");
+                .contains("All lanes are at version 13", "signed by 2 of (hospice, lab, ward)")
+                .contains("No pending amendments");
         assertThat(consortium.run("status --dir @ward").text())
-                .contains("hospice", "last heard")
+                .contains("hospice", "last seen")
                 .doesNotContain("practice");
     }
 

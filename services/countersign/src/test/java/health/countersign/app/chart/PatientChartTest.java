@@ -325,7 +325,8 @@ class PatientChartTest {
         card("a", "", "\"entries\": []", "");
 
         assertThatThrownBy(() -> PatientLookup.findCard(this::respond, "A")).hasMessageContaining("\n  b");
-        assertThatThrownBy(() -> PatientLookup.findCard(this::respond, "B")).hasMessage("nobody found: B");
+        assertThatThrownBy(() -> PatientLookup.findCard(this::respond, "B"))
+                .hasMessage("no patient matches the search: B");
         card("a", "\"joined\": [\"a\", \"b\"],", "\"entries\": []", "");
         assertThat(PatientLookup.findCard(this::respond, "A")).isEqualTo("a");
     }
