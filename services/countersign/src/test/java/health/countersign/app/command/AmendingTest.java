@@ -64,18 +64,19 @@ class AmendingTest {
     @Test
     void firstAmendmentMustComeFirstAndNeedsAllSignatures() throws IOException {
         for (String change : List.of("--new-keys", "--seal any(role:medical)", "--policy medical=all(role:medical)")) {
-            as("clinic", "amend " + change).is(ExitCode.USAGE, "the first amendment is still to be made");
+            as("clinic", "amend " + change).is(ExitCode.USAGE, "has not adopted its first amendment");
         }
         assertThat(root.resolve("data/organizations/clinic/keys/later.key")).doesNotExist();
         String fingerprint =
-                as("clinic", "amend").is(ExitCode.OK, "stay as they are").fingerprint();
+                as("clinic", "amend").is(ExitCode.OK, "keys and terms are unchanged").fingerprint();
         Path draft = root.resolve("data/amendment.json");
         String unsigned = Files.readString(draft);
 
-        as("insurer", "agree").is(ExitCode.NO, "no amendment waits");
-        as("clinic", "agree @data/amendment.json").is(ExitCode.NO, "Nobody has signed", "--fingerprint " + fingerprint);
+        as("insurer", "agree").is(ExitCode.NO, "no amendment is waiting");
+        as("clinic", "agree @data/amendment.json")
+                .is(ExitCode.NO, "No member has signed", "--fingerprint " + fingerprint);
         as("clinic", "agree @data/amendment.json --fingerprint " + "0".repeat(64))
-                .is(ExitCode.NO, "another fingerprint");
+                .is(ExitCode.NO, "the fingerprint does not match the amendment");
         assertThat(draft).hasContent(unsigned);
         as("clinic", "agree @data/amendment.json --fingerprint " + fingerprint)
                 .is(ExitCode.OK, "Missing: billing-office, hospital-a, hospital-b, insurer");
@@ -88,11 +89,11 @@ class AmendingTest {
                 + as("clinic", "amend").fingerprint();
 
         service.overrides.put("/version", "");
-        as("clinic", agree).is(ExitCode.NO, "validator.yaml", "Upgrade it first");
-        as("insurer", agree + " --program http://127.0.0.1:" + service.port()).is(ExitCode.NO, "Upgrade it first");
-        as("insurer", agree + " --program nowhere").is(ExitCode.USAGE, "is not an address");
+        as("clinic", agree).is(ExitCode.NO, "validator.yaml", "Upgrade that program");
+        as("insurer", agree + " --program http://127.0.0.1:" + service.port()).is(ExitCode.NO, "Upgrade that program");
+        as("insurer", agree + " --program nowhere").is(ExitCode.USAGE, "is not a valid HTTP or HTTPS URL");
         service.overrides.put("/v1/consortium/amendments", "");
-        as("insurer", agree).is(ExitCode.NO, "knows no amendments");
+        as("insurer", agree).is(ExitCode.NO, "does not support amendments");
     }
 
     @Test
@@ -101,8 +102,8 @@ class AmendingTest {
         service.overrides.put(
                 "/v1/consortium/amendments", CanonicalJson.text(Map.of("amendments", List.of(unsigned.tree()))));
 
-        as("clinic", "amend --remove insurer").is(ExitCode.NO, "is not to be believed");
-        as("clinic", "status").is(ExitCode.NO, "is not to be believed");
+        as("clinic", "amend --remove insurer").is(ExitCode.NO, "failed verification");
+        as("clinic", "status").is(ExitCode.NO, "failed verification");
     }
 
     @Test
@@ -111,10 +112,11 @@ class AmendingTest {
 
         as("clinic", "amend").is(ExitCode.USAGE, "would change nothing");
         as("clinic", "amend --remove nobody").is(ExitCode.USAGE, "nobody is not a member");
-        as("clinic", "amend --remove insurer").is(ExitCode.USAGE, "nobody can satisfy", "in the same amendment");
+        as("clinic", "amend --remove insurer").is(ExitCode.USAGE, "cannot be satisfied", "in the same amendment");
         as("clinic", "amend --policy dental=any(role:medical)").is(ExitCode.USAGE, "'dental' is not one of");
         as("clinic", "amend --seal any(").is(ExitCode.USAGE);
-        as("clinic", "amend --readers medical=billing").is(ExitCode.USAGE, "whoever writes a section reads it");
+        as("clinic", "amend --readers medical=billing")
+                .is(ExitCode.USAGE, "every role that writes a section must also be one of its readers");
         as("clinic", "amend --new-keys --offline @elsewhere").is(ExitCode.USAGE, "is not in", "--lost-keys");
         as("clinic", "amend --remove clinic --out @data/consortium.json")
                 .is(ExitCode.USAGE, "is not an amendment file");
@@ -123,33 +125,35 @@ class AmendingTest {
                         ExitCode.OK,
                         "insurer leaves",
                         "signed by 3 of (billing-office, clinic, hospital-a, hospital-b), instead of",
-                        "New readers of the section medical on their cards: billing-office");
+                        "Members that gain read access to section medical on their cards: billing-office");
     }
 
     @Test
     void partnersCanBeAssignedKeptAndRemoved() {
-        as("clinic", "amend --usual-partners").is(ExitCode.USAGE, "the first amendment is still to be made");
+        as("clinic", "amend --usual-partners").is(ExitCode.USAGE, "has not adopted its first amendment");
         enactFirstAmendment();
         as("clinic", "amend --partners clinic=hospital-a")
-                .is(ExitCode.USAGE, "hospital-a, hospital-b could open no card");
-        as("clinic", "amend --usual-partners --partners insurer=clinic").is(ExitCode.USAGE, "insurer does not write");
+                .is(ExitCode.USAGE, "hospital-a, hospital-b could not open any card");
+        as("clinic", "amend --usual-partners --partners insurer=clinic")
+                .is(ExitCode.USAGE, "insurer cannot have partners: it may not write");
         as("clinic", "amend --usual-partners --no-partners").is(ExitCode.USAGE, "cannot be used with");
 
         String fingerprint = as("clinic", "amend --usual-partners --partners clinic=hospital-b,hospital-a")
                 .is(
                         ExitCode.OK,
-                        "clinic opens its cards with hospital-a, hospital-b (they cannot write and approve billing, ",
-                        "hospital-a opens its cards with billing-office, hospital-b, insurer, instead of all members")
+                        "clinic shares new cards with hospital-a, hospital-b"
+                                + " (together they cannot write and approve these sections: billing, ",
+                        "hospital-a shares new cards with billing-office, hospital-b, insurer, instead of all members")
                 .fingerprint();
         agree("@data/amendment.json", fingerprint, "clinic", "insurer", "hospital-a");
 
         assertThat(as("clinic", "amend --policy medical=all(role:medical)")
                         .is(ExitCode.OK)
                         .text())
-                .doesNotContain("partners", "opens");
-        as("clinic", "amend --remove hospital-a").is(ExitCode.OK, "clinic opens its cards with hospital-b (");
-        as("clinic", "amend --remove hospital-b").is(ExitCode.USAGE, "hospital-a could open no card");
-        as("clinic", "amend --no-partners").is(ExitCode.OK, "Nobody has partners any more");
+                .doesNotContain("partner", "shares");
+        as("clinic", "amend --remove hospital-a").is(ExitCode.OK, "clinic shares new cards with hospital-b (");
+        as("clinic", "amend --remove hospital-b").is(ExitCode.USAGE, "hospital-a could not open any card");
+        as("clinic", "amend --no-partners").is(ExitCode.OK, "All partner lists are removed");
     }
 
     @Test
@@ -157,14 +161,15 @@ class AmendingTest {
         String nowhere = "http://127.0.0.1:" + service.port();
         founded.lanes().forEach(lane -> service.overrides.put("/api/v1/transactions/" + lane, "no ledger"));
 
-        run("consortium open @data --ledger " + nowhere).is(ExitCode.UNREACHABLE, "cannot be opened at " + nowhere);
+        run("consortium open @data --ledger " + nowhere)
+                .is(ExitCode.UNREACHABLE, "cannot open the lanes on the ledger at " + nowhere);
     }
 
     @Test
     void firstDraftCanBeSignedAfterGeneratingKeysAgain() throws IOException {
         enactFirstAmendment();
         String fingerprint = as("clinic", "amend --new-keys --out @one.json")
-                .is(ExitCode.OK, "clinic gets new keys, and is at https://clinic.example")
+                .is(ExitCode.OK, "clinic gets new keys; its service is at https://clinic.example")
                 .fingerprint();
         assertThat(as("clinic", "amend --new-keys --out @two.json").fingerprint())
                 .isNotEqualTo(fingerprint);
@@ -176,8 +181,8 @@ class AmendingTest {
         KeyDirectory directory = new KeyDirectory(root.resolve("data/organizations/clinic/keys"), Ed25519.preferred());
         assertThat(service.epoch().version()).isEqualTo(3);
         assertThat(directory.ring().of(keys)).isPresent();
-        as("hospital-b", "agree @one.json --fingerprint " + fingerprint).is(ExitCode.OK, "in force already");
-        as("hospital-b", "agree @two.json").is(ExitCode.NO, "draft it again");
+        as("hospital-b", "agree @one.json --fingerprint " + fingerprint).is(ExitCode.OK, "already in effect");
+        as("hospital-b", "agree @two.json").is(ExitCode.NO, "draft the amendment again");
     }
 
     @Test
@@ -187,11 +192,11 @@ class AmendingTest {
                 as("clinic", "amend --lost-keys --offline @elsewhere").fingerprint();
         String agree = "agree @data/amendment.json --fingerprint " + fingerprint;
 
-        as("clinic", agree).is(ExitCode.USAGE, "do not sign it unless you made that key");
+        as("clinic", agree).is(ExitCode.USAGE, "do not sign it unless you created that key");
         as("clinic", agree + " --offline @elsewhere").is(ExitCode.OK, "signed with your new key only");
         agree("@data/amendment.json", fingerprint, "insurer", "hospital-a", "hospital-b");
         as("billing-office", "agree")
-                .is(ExitCode.NO, "Without the old recovery key: clinic", "Missing: billing-office");
+                .is(ExitCode.NO, "Signed without the old recovery key: clinic", "Missing: billing-office");
         assertThat(service.epoch().version()).isEqualTo(2);
     }
 
@@ -204,7 +209,7 @@ class AmendingTest {
         String draft = Files.readString(root.resolve("data/amendment.json"));
         Files.writeString(root.resolve("changed.json"), draft.replace("insurer.example", "evil.example"));
 
-        run("consortium join @new @changed.json").is(ExitCode.USAGE, "not those that a member signed");
+        run("consortium join @new @changed.json").is(ExitCode.USAGE, "do not have a valid signature from a member");
         run("consortium join @new @data/amendment.json").is(ExitCode.NO, "hospice joins", "at https://insurer.example");
         assertThat(root.resolve("new/consortium.json")).doesNotExist();
         run("consortium join @new @data/amendment.json --fingerprint " + fingerprint)
@@ -265,9 +270,9 @@ class AmendingTest {
         run("status --dir @data --as clinic --url http://127.0.0.1:" + service.port())
                 .is(
                         ExitCode.NO,
-                        "last heard 5 seconds ago",
+                        "last seen 5 seconds ago",
                         "SILENT since 1970-01-08T00:00:00Z, for 3 days",
-                        "7 changes of the section billing, for insurer",
+                        "7 changes in section billing, waiting for insurer",
                         "CN=clinic ends 1970-01-21T00:00:00Z, in 10 days");
     }
 
@@ -283,13 +288,18 @@ class AmendingTest {
         var before = directory.wrappingKeys();
 
         stubStatus("clinic", 2, 2_000);
-        run(destroy + " --yes").is(ExitCode.NO, "not all lanes are at version 3");
+        run(destroy + " --yes").is(ExitCode.NO, "some lanes have not reached consortium version 3");
         stubStatus("clinic", 3, 900);
-        run(destroy + " --yes").is(ExitCode.NO, "made under the old keys are not decided");
+        run(destroy + " --yes").is(ExitCode.NO, "made with the old keys are still pending");
         stubStatus("insurer", 3, 2_000);
-        run(destroy + " --yes").is(ExitCode.USAGE, "is not the service of clinic");
+        run(destroy + " --yes").is(ExitCode.USAGE, "does not belong to clinic");
         stubStatus("clinic", 3, 2_000);
-        run(destroy).is(ExitCode.NO, "cannot read old proposals", "back up the read model", "destroy-replaced --yes");
+        run(destroy)
+                .is(
+                        ExitCode.NO,
+                        "can no longer read old proposals",
+                        "back up the read model",
+                        "destroy-replaced --yes");
         assertThat(directory.wrappingKeys()).hasSize(3).isEqualTo(before);
         run(destroy + " --yes").is(ExitCode.OK, "destroyed 1 replaced wrapping key", "restart your service");
 

@@ -34,10 +34,11 @@ class CountersignTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
+            quoteCharacter = '"',
             value = {
                 "watch --step comitted;submitted, approved, refused, decided, sealed, committed, rejected, expired",
                 "watch --section biling;identity, medical, billing, insurance, consent",
-                "watch --card 7;7 is not the id of a card",
+                "watch --card 7;'7' is not a valid id for a card",
                 "watch --count 0;at least 1"
             })
     void misspelledChoiceListsAllowedValues(String command, String allowed) {
@@ -49,13 +50,13 @@ class CountersignTest {
         Path file = Files.writeString(directory.resolve("p.json"), "{\"resourceType\":\"Patient\",\n}");
 
         CommandResult.run("submit", file.toString())
-                .is(ExitCode.USAGE, "p.json, line 2, column 1: a comma with nothing after it");
+                .is(ExitCode.USAGE, "p.json, line 2, column 1: trailing comma before a closing bracket");
     }
 
     @Test
     void aDirectoryWithoutConsortiumIsNotReachable() {
         assertThat(CommandResult.runAt(directory, "card x --dir @")
-                        .is(ExitCode.UNREACHABLE, "no consortium was started")
+                        .is(ExitCode.UNREACHABLE, "no consortium has been started")
                         .text())
                 .doesNotContain("countersign up", "\tat ");
     }
@@ -80,7 +81,8 @@ class CountersignTest {
 
         CommandResult.runAt(directory, generate).is(ExitCode.OK, "approval", "seal", "recovery", "wrapping");
         assertThat(directory.resolve("offline")).isNotEmptyDirectory();
-        CommandResult.runAt(directory, generate).is(ExitCode.USAGE, "a key already exists");
+        CommandResult.runAt(directory, generate)
+                .is(ExitCode.USAGE, "cannot generate keys: the key file", "already exists");
     }
 
     @ParameterizedTest
@@ -89,7 +91,7 @@ class CountersignTest {
         Path data = directory.resolve("data");
 
         CommandResult.run("consortium", "init", data.toString(), "--services", services)
-                .is(ExitCode.USAGE, "http:// or https:// and hold {organization}: " + services);
+                .is(ExitCode.USAGE, "http:// or https:// and contain {organization}: " + services);
         assertThat(data).doesNotExist();
     }
 

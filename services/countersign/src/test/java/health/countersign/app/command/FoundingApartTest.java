@@ -123,7 +123,7 @@ class FoundingApartTest {
 
         CommandResult result = sign("ward", Files.writeString(root.resolve("changed.json"), file.encode()));
 
-        assertThat(result.text()).contains("not signed: the file has the fingerprint");
+        assertThat(result.text()).contains("not signed: --fingerprint does not match the founding file");
     }
 
     @Test
@@ -141,7 +141,7 @@ class FoundingApartTest {
                 .ok()
                 .fingerprint();
 
-        sign("ward", forged).is(ExitCode.USAGE, "the draft was not made of " + member("ward"));
+        sign("ward", forged).is(ExitCode.USAGE, "the draft does not include the current member file " + member("ward"));
     }
 
     @Test
@@ -151,8 +151,8 @@ class FoundingApartTest {
                 root.resolve("lowered.json"), read(sentCopy("desk")).replace("2 of (", "1 of ("));
         Files.writeString(member("lab"), read(member("lab")).replace("lab.example", "evil.example"));
 
-        sign("ward", lowered).is(ExitCode.USAGE, "it is not what desk signed");
-        draft(draft).is(ExitCode.USAGE, "it is not what lab signed");
+        sign("ward", lowered).is(ExitCode.USAGE, "a signature of desk does not match the draft's content");
+        draft(draft).is(ExitCode.USAGE, "the signature of lab does not match the file's content");
     }
 
     @Test
@@ -170,7 +170,7 @@ class FoundingApartTest {
     void prematureFinishListsMissingSigners() {
         sign("lab", draft).ok();
 
-        run("finish", root.resolve("lab")).is(ExitCode.USAGE, "round 1 of 2 waits for desk, ward");
+        run("finish", root.resolve("lab")).is(ExitCode.USAGE, "round 1 of 2 is waiting for desk, ward");
         assertThat(root.resolve("lab/consortium.json")).doesNotExist();
     }
 
@@ -183,12 +183,12 @@ class FoundingApartTest {
         Path second = root.resolve("second.json");
         assertThat(draft(second).ok().text()).contains("Station Süd");
         assertThat(read(root.resolve("ward/organizations/ward/keys/seal.key"))).isEqualTo(key);
-        sign("lab", draft, second).is(ExitCode.USAGE, "are different drafts");
+        sign("lab", draft, second).is(ExitCode.USAGE, "are not copies of the same draft");
     }
 
     @Test
     void emptyNameLeavesNoKeysBehind() {
-        prepare("new", "new", "~", "medical").is(ExitCode.USAGE, "the name of the organization is empty");
+        prepare("new", "new", "~", "medical").is(ExitCode.USAGE, "the organization name must not be empty");
 
         prepare("new", "new", "medical").ok();
     }
@@ -198,9 +198,9 @@ class FoundingApartTest {
         Path signed = signInTurn();
         Files.delete(member("ward"));
 
-        prepare("ward", "ward", "medical").is(ExitCode.USAGE, "put ID.member.json back");
-        sign("ward", signed).is(ExitCode.USAGE, "put ID.member.json back");
-        run("finish", root.resolve("ward"), signed).is(ExitCode.USAGE, "put ID.member.json back");
+        prepare("ward", "ward", "medical").is(ExitCode.USAGE, "restore <id>.member.json");
+        sign("ward", signed).is(ExitCode.USAGE, "restore <id>.member.json");
+        run("finish", root.resolve("ward"), signed).is(ExitCode.USAGE, "restore <id>.member.json");
     }
 
     @Test
@@ -208,10 +208,10 @@ class FoundingApartTest {
         Path signed = signInTurn();
         run("init", root.resolve("trial")).ok();
 
-        prepare("ward", "clinic", "medical").is(ExitCode.USAGE, "has other keys already");
-        prepare("trial", "clinic", "medical").is(ExitCode.USAGE, "has a consortium already");
-        run("init", root.resolve("ward")).is(ExitCode.USAGE, "has the keys of one organization alone");
-        run("finish", root.resolve("trial"), signed).is(ExitCode.USAGE, "has another consortium already");
+        prepare("ward", "clinic", "medical").is(ExitCode.USAGE, "already contains another organization's keys");
+        prepare("trial", "clinic", "medical").is(ExitCode.USAGE, "already contains a consortium");
+        run("init", root.resolve("ward")).is(ExitCode.USAGE, "contains the keys of only one organization");
+        run("finish", root.resolve("trial"), signed).is(ExitCode.USAGE, "already contains a different consortium");
         draft(root.resolve("trial/consortium.json")).is(ExitCode.USAGE, "is not a founding file");
     }
 
@@ -229,12 +229,13 @@ class FoundingApartTest {
         Object[] defaultTerms = {"--id", "valley", "--out", draft, member("lab")};
 
         assertThat(run("draft", customTerms, member("ward")).ok().text()).contains("with 1 lanes");
-        run("draft", customTerms).is(ExitCode.USAGE, "the member file of ward is missing");
+        run("draft", customTerms).is(ExitCode.USAGE, "the member file of founder ward is missing");
         run("draft", customTerms, member("ward"), member("desk"))
-                .is(ExitCode.USAGE, "the agreement has no founder desk");
-        run("draft", defaultTerms, member("lab")).is(ExitCode.USAGE, "two member files of lab");
-        run("draft", defaultTerms, member("payer")).is(ExitCode.USAGE, "nobody can satisfy");
-        run("draft", defaultTerms, member("typo")).is(ExitCode.USAGE, "typo has a role other than");
+                .is(ExitCode.USAGE, "the agreement does not list a founder desk");
+        run("draft", defaultTerms, member("lab")).is(ExitCode.USAGE, "more than one member file was given for lab");
+        run("draft", defaultTerms, member("payer")).is(ExitCode.USAGE, "cannot be satisfied");
+        run("draft", defaultTerms, member("typo"))
+                .is(ExitCode.USAGE, "typo has a role that the default terms do not support");
         run("draft", defaultTerms, draft).is(ExitCode.USAGE, "is not a member file");
     }
 

@@ -76,21 +76,25 @@ class ErasureCommandTest {
                     erasure(ExitCode.NOT_YET, "status " + CHANGE)
                 })
                 .allSatisfy(text -> assertThat(text)
-                        .contains("second: not erased yet", "approve c2", "third: NOT ERASED", "not available here"));
+                        .contains(
+                                "second: not erased yet",
+                                "approve erasure c2",
+                                "third: NOT ERASED",
+                                "not available to this organization"));
     }
 
     @Test
     void badArgumentsReachNoService() {
-        assertThat(erasure(ExitCode.USAGE, "propose " + CARD)).contains("either a --section or");
+        assertThat(erasure(ExitCode.USAGE, "propose " + CARD)).contains("either --section or");
         assertThat(erasure(ExitCode.USAGE, "propose " + CARD + " --section medical --whole-card"))
                 .contains("either");
         assertThat(erasure(ExitCode.USAGE, "propose " + CARD + " --section dental"))
                 .contains("is not one of");
         assertThat(erasure(ExitCode.USAGE, "propose " + CARD + " --section identity"))
-                .contains("only with the --whole");
-        assertThat(erasure(ExitCode.USAGE, "approve 81")).contains("is not the id of a change");
+                .contains("only with --whole-card");
+        assertThat(erasure(ExitCode.USAGE, "approve 81")).contains("is not a valid id for a change");
         assertThat(erasure(ExitCode.USAGE, "refuse " + CHANGE + " --keep-until 2036-02-30"))
-                .contains("is no date");
+                .contains("is not a valid date");
 
         assertThat(service.requests).isEmpty();
     }
@@ -104,9 +108,9 @@ class ErasureCommandTest {
 
         assertThat(erasure(ExitCode.OK, "list"))
                 .contains(CHANGE, "proposed by hospital-a")
-                .containsPattern("clinic +has not answered");
+                .containsPattern("clinic +has not responded");
         assertThat(erasure(ExitCode.OK, "approve " + CHANGE))
-                .contains("the section medical of the card " + CARD, "destroys every entry", "cannot be undone");
+                .contains("the medical section of card " + CARD, "destroys all affected entries", "cannot be undone");
         assertThat(service.requests).containsEntry(ANSWER, "{\"approve\":true}");
         erasure(ExitCode.NOT_YET, "status " + CHANGE);
     }
@@ -115,7 +119,7 @@ class ErasureCommandTest {
     void doesNotApproveChangeThatIsNotAnErasure() {
         stubReport(JsonObject.of("change", CHANGE));
 
-        assertThat(erasure(ExitCode.USAGE, "approve " + CHANGE)).contains("is no erasure");
+        assertThat(erasure(ExitCode.USAGE, "approve " + CHANGE)).contains("is not an erasure");
 
         assertThat(service.requests).doesNotContainKey(ANSWER);
     }
@@ -130,7 +134,7 @@ class ErasureCommandTest {
 
         assertThat(service.requests).containsEntry(ANSWER, "{\"keepUntil\":\"2036-12-31\"}");
         assertThat(erasure(ExitCode.NO, "status " + CHANGE))
-                .containsPattern("clinic +refused: must keep it until 2036-12-31");
+                .containsPattern("clinic +refused: must retain the data until 2036-12-31");
     }
 
     @Test
@@ -141,9 +145,9 @@ class ErasureCommandTest {
         assertThat(erasure(ExitCode.NOT_YET, "status " + CHANGE + " --wait 1"))
                 .containsPattern("clinic .*no receipt yet");
         stubReport(report("committed", authorReceipt, receipt("clinic", "hospital-a")));
-        assertThat(erasure(ExitCode.NO, "status " + CHANGE)).containsPattern("clinic .*DOES NOT VERIFY");
+        assertThat(erasure(ExitCode.NO, "status " + CHANGE)).containsPattern("clinic .*INVALID RECEIPT SIGNATURE");
         stubReport(report("committed", authorReceipt, JsonObject.of("organization", "clinic", "signature", "none")));
-        assertThat(erasure(ExitCode.NO, "status " + CHANGE)).containsPattern("clinic .*DOES NOT VERIFY");
+        assertThat(erasure(ExitCode.NO, "status " + CHANGE)).containsPattern("clinic .*INVALID RECEIPT SIGNATURE");
         stubReport(report("committed", authorReceipt, receipt("clinic", "clinic")));
         assertThat(erasure(ExitCode.OK, "status " + CHANGE)).containsPattern("clinic .*receipt verified");
     }
