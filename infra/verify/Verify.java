@@ -64,7 +64,7 @@ public final class Verify {
         }
         for (String file : arguments) {
             if (!Files.exists(Path.of(file))) {
-                err.println("there is no file " + file);
+                err.println("file not found: " + file);
                 return 2;
             }
         }
@@ -85,7 +85,7 @@ public final class Verify {
             return Consortium.of(Files.readAllBytes(file));
         } catch (Invalid malformed) {
             throw new Invalid(
-                    "%s is not a valid consortium file (expected %s); take the file from a member that you trust"
+                    "%s is not a valid consortium file (expected %s); get the file from a member that you trust"
                             .formatted(file, malformed.getMessage()));
         }
     }
@@ -124,9 +124,11 @@ public final class Verify {
 
     static Report judge(Pack pack, Consortium trusted) throws IOException {
         Report report = new Report();
+        // Read outside the try block: an oversized file means that this is not a pack, which is not a verdict.
+        byte[] consortiumFile = pack.document("consortium.json");
         Consortium consortium;
         try {
-            consortium = Consortium.of(pack.document("consortium.json"));
+            consortium = Consortium.of(consortiumFile);
         } catch (Invalid malformed) {
             report.add("consortium: ", "", List.of(explain("consortium")));
             return report;
@@ -146,8 +148,10 @@ public final class Verify {
                         trusted == null
                                 ? "from the pack itself, compare it with a file that you trust"
                                 : "the same as in the file that you gave"));
-        require(pack.lanes <= consortium.lanes.size(), "it has more lanes than its consortium");
-        require(!pack.proofs || consortium.ledger != null, "it has proofs, but its consortium file names no chain");
+        require(pack.lanes <= consortium.lanes.size(), "it contains more lanes than its consortium file defines");
+        require(
+                !pack.proofs || consortium.ledger != null,
+                "it contains ledger proofs, but its consortium file does not specify a ledger chain");
         Map<String, CardChange> valid = judgeLanes(pack, consortium, report);
         Map<String, String> attachments = new HashMap<>();
         for (String card : pack.cards) {
@@ -396,28 +400,34 @@ public final class Verify {
 
         Pack(ZipFile zip) throws IOException {
             this.zip = zip;
-            require(zip.size() <= MOST_FILES, "it has more files than " + MOST_FILES);
+            require(zip.size() <= MOST_FILES, "it exceeds the limit of " + MOST_FILES + " files");
             long bytes = 0;
             int found = 0;
             int proven = 0;
             for (ZipEntry entry : Collections.list(zip.entries())) {
                 String name = entry.getName();
-                require(names.add(name) && entry.getSize() >= 0, "it has a file twice, or one of unknown size");
+                require(
+                        names.add(name) && entry.getSize() >= 0,
+                        "it contains a duplicate file name or a file of unknown size");
                 bytes += entry.getSize();
-                require(bytes >= 0 && bytes <= MOST_BYTES, "it has more bytes than " + MOST_BYTES);
+                require(
+                        bytes >= 0 && bytes <= MOST_BYTES,
+                        "its uncompressed size exceeds the limit of " + MOST_BYTES + " bytes");
                 found += LANE.matcher(name).matches() ? 1 : 0;
                 proven += PROOFS.matcher(name).matches() ? 1 : 0;
                 place(name);
             }
             lanes = found;
             proofs = names.contains("blocks.jsonl");
-            require(proven == (proofs ? lanes : 0), "it has proofs of some lanes only, or no blocks");
+            require(
+                    proven == (proofs ? lanes : 0),
+                    "its ledger proofs are incomplete; expected a blocks file and proofs for every lane, or neither");
             require(
                     names.containsAll(Set.of("pack.json", "consortium.json")),
                     "pack.json or consortium.json is missing");
             for (int lane = 0; lane < lanes; lane++) {
-                require(names.contains("lanes/" + lane + ".jsonl"), "the file of a lane is missing");
-                require(!proofs || names.contains("proofs/" + lane + ".jsonl"), "the proofs of a lane are missing");
+                require(names.contains("lanes/" + lane + ".jsonl"), "a lane file is missing");
+                require(!proofs || names.contains("proofs/" + lane + ".jsonl"), "a lane's proof file is missing");
             }
             Map<String, Object> description = new HashMap<>();
             description.put("v", !attachments.isEmpty() ? 3L : proofs ? 2L : 1L);
@@ -426,7 +436,7 @@ public final class Verify {
             description.put("cards", List.copyOf(cards));
             require(
                     Arrays.equals(utf8(canonicalJson(description)), document("pack.json")),
-                    "pack.json does not match the files in it");
+                    "pack.json does not match the files in the archive, or has an unsupported format version");
         }
 
         private void place(String name) {
@@ -441,14 +451,14 @@ public final class Verify {
                         Set.of("pack.json", "consortium.json", "blocks.jsonl").contains(name)
                                 || PROOFS.matcher(name).matches()
                                 || LANE.matcher(name).matches();
-                require(known, "it has a file that does not belong there");
+                require(known, "it contains a file that is not part of the pack format");
             }
         }
 
         byte[] document(String name) throws IOException {
             try (InputStream in = zip.getInputStream(zip.getEntry(name))) {
                 byte[] bytes = in.readNBytes(LONGEST_DOCUMENT + 1);
-                require(bytes.length <= LONGEST_DOCUMENT, name + " is too long");
+                require(bytes.length <= LONGEST_DOCUMENT, name + " exceeds the size limit");
                 return bytes;
             }
         }
@@ -462,7 +472,7 @@ public final class Verify {
                 }
                 return toHex(digest.digest());
             } catch (GeneralSecurityException none) {
-                throw new IllegalStateException("every JDK has SHA-256", none);
+                throw new IllegalStateException("this JDK does not support SHA-256", none);
             }
         }
 
@@ -487,7 +497,9 @@ public final class Verify {
                 if (read < 0 && line.size() == 0) {
                     return null;
                 }
-                require(read >= 0 && line.size() < longest, "a line is too long, or does not end with a line feed");
+                require(
+                        read >= 0 && line.size() < longest,
+                        "it contains a line that exceeds the length limit or does not end with a line feed");
                 line.write(read);
             }
             return line.toByteArray();
@@ -505,12 +517,12 @@ public final class Verify {
         static Member of(Object tree) {
             Map<String, Object> fields = fields(tree, "id", "name", "roles", "keys");
             require(!string(fields.get("name")).isBlank(), "a name that is not blank");
-            Set<String> roles = names(fields.get("roles"), "a role");
-            require(!roles.isEmpty(), "a role");
+            Set<String> roles = names(fields.get("roles"), "a valid role name");
+            require(!roles.isEmpty(), "at least one role for each member");
             Map<String, Object> keys = fields(fields.get("keys"), "approval", "seal", "recovery", "wrapping");
             keys.values().forEach(key -> base64(key, 32));
             return new Member(
-                    name(fields.get("id"), "an organization"),
+                    name(fields.get("id"), "a valid organization id"),
                     roles,
                     string(keys.get("approval")),
                     string(keys.get("seal")),
@@ -534,9 +546,9 @@ public final class Verify {
     record Terms(Set<String> writers, Set<String> readers, Policy policy) {
         static Terms of(Object tree) {
             Map<String, Object> fields = fields(tree, "writers", "readers", "policy");
-            Set<String> writers = names(fields.get("writers"), "a role");
-            Set<String> readers = names(fields.get("readers"), "a role");
-            require(readers.containsAll(writers), "that the writers of a section may read it");
+            Set<String> writers = names(fields.get("writers"), "a valid role name");
+            Set<String> readers = names(fields.get("readers"), "a valid role name");
+            require(readers.containsAll(writers), "every writer of a section to also be a reader");
             Policy policy = Policy.of(string(fields.get("policy")));
             require(policy.text().equals(fields.get("policy")), "a policy in its normal form");
             return new Terms(writers, readers, policy);
@@ -551,7 +563,7 @@ public final class Verify {
             Set<String> strangers = new HashSet<>();
             parties.stream().filter(each -> !each.hasOneOf(readers)).forEach(each -> strangers.add(each.id));
             Quorum quorum = policy.resolve(parties, author);
-            require(!quorum.satisfiedBy(strangers), "a policy that needs a reader of the section");
+            require(!quorum.satisfiedBy(strangers), "a policy that requires approval by a reader of the section");
             return quorum;
         }
     }
@@ -577,7 +589,7 @@ public final class Verify {
             list(file.get("lanes")).forEach(lane -> lanes.add(hex(lane, 32)));
             require(
                     lanes.size() == document.lanes && new HashSet<>(lanes).size() == lanes.size(),
-                    "the ids of 1 to 256 lanes, each once");
+                    "one unique id for each lane");
             requireSignedByAll(statement("consortium", document.tree), list(file.get("signatures")));
             Map<String, Object> annex = new HashMap<>();
             ledger = file.containsKey("ledger") ? chain(file.get("ledger")) : null;
@@ -595,23 +607,23 @@ public final class Verify {
         private void requireSignedByAll(byte[] bytes, List<?> signatures) {
             require(
                     document.signers(Member::approval, bytes, signatures).equals(document.members.keySet()),
-                    "a valid signature of every member");
+                    "a valid signature from every member");
         }
     }
 
     /** Validates and returns the description of the ledger's chain and its validators. */
     static Map<String, Object> chain(Object tree) {
         Map<String, Object> ledger = fields(tree, "chain", "validators");
-        require(string(ledger.get("chain")).matches("[!-~]{1,50}"), "a chain's id");
+        require(string(ledger.get("chain")).matches("[!-~]{1,50}"), "a chain id of 1 to 50 visible ASCII characters");
         for (Object each : list(ledger.get("validators"))) {
             List<?> pair = tuple(each, 2);
             base64(pair.get(0), 32);
-            require(number(pair.get(1)) >= 1 && number(pair.get(1)) <= 1L << 40, "a validator's power");
+            require(number(pair.get(1)) >= 1 && number(pair.get(1)) <= 1L << 40, "a voting power from 1 to 2^40");
         }
         List<String> keys = validatorKeys(ledger);
         require(
                 !keys.isEmpty() && keys.size() <= 256 && new HashSet<>(keys).size() == keys.size(),
-                "1 to 256 validators, each once");
+                "1 to 256 distinct validators");
         return ledger;
     }
 
@@ -676,16 +688,18 @@ public final class Verify {
                 members.put(last, member);
                 keys.addAll(member.keys());
             }
-            require(keys.size() == 4 * members.size(), "that no key is used twice");
+            require(keys.size() == 4 * members.size(), "all member keys to be distinct");
         }
 
         private void requirePartners(Map<String, Object> partners) {
-            require(!partners.isEmpty() && members.keySet().containsAll(partners.keySet()), "partners of members");
+            require(
+                    !partners.isEmpty() && members.keySet().containsAll(partners.keySet()),
+                    "at least one partner list, and lists only for members");
             partners.forEach((member, listed) -> {
-                Set<String> others = names(listed, "an organization");
+                Set<String> others = names(listed, "a valid organization id");
                 require(
                         !others.isEmpty() && !others.contains(member) && members.keySet().containsAll(others),
-                        "other members as partners");
+                        "a non-empty partner list that contains only other members");
             });
         }
 
@@ -703,7 +717,7 @@ public final class Verify {
             Set<String> signed = new HashSet<>();
             for (Object each : signatures) {
                 List<?> pair = tuple(each, 2);
-                Member member = members.get(name(pair.get(0), "an organization"));
+                Member member = members.get(name(pair.get(0), "a valid organization id"));
                 byte[] signature = base64(pair.get(1), 64);
                 if (member != null && Ed25519.verifies(key.apply(member), bytes, signature)) {
                     signed.add(member.id);
@@ -727,8 +741,8 @@ public final class Verify {
 
     static List<?> version(Object tree) {
         List<?> pair = tuple(tree, 2);
-        name(pair.get(0), "a consortium");
-        require(number(pair.get(1)) >= 1, "a version from 1");
+        name(pair.get(0), "a valid consortium id");
+        require(number(pair.get(1)) >= 1, "a version number of at least 1");
         return pair;
     }
 
@@ -797,7 +811,7 @@ public final class Verify {
         static Amendment of(Object tree) {
             Map<String, Object> fields =
                     new HashMap<>(fields(tree, "v", "document", "ledger", "forms", "contacts", "signatures"));
-            require(Long.valueOf(1).equals(fields.get("v")), "version 1 of an amendment");
+            require(Long.valueOf(1).equals(fields.get("v")), "an amendment with v = 1");
             List<?> forms = list(fields.get("forms"));
             ascending(new HashSet<>(forms.stream().map(Verify::string).toList()), forms);
             List<Object> contacts = new ArrayList<>();
@@ -807,14 +821,14 @@ public final class Verify {
             }
             List<?> signatures = list(fields.remove("signatures"));
             for (Object each : signatures) {
-                name(tuple(each, 2).get(0), "an organization");
+                name(tuple(each, 2).get(0), "a valid organization id");
                 base64(list(each).get(1), 64);
             }
             return new Amendment(
                     new Document(fields.get("document")),
                     fields.get("ledger") == null ? null : chain(fields.get("ledger")),
                     forms,
-                    names(contacts, "an organization"),
+                    names(contacts, "a valid organization id"),
                     signatures,
                     statement("amendment", fields));
         }
@@ -849,14 +863,14 @@ public final class Verify {
             long versions = before.documents().size();
             require(old.version.get(1).equals(versions), "a consortium that was founded as version 1");
             require(document.version.equals(List.of(old.version.get(0), versions + 1)), "the next version");
-            require(old.hash.equals(document.tree.get("previous")), "the hash of the version before");
+            require(old.hash.equals(document.tree.get("previous")), "the hash of the previous version");
             require(document.lanes == old.lanes && keeps(old, "ledger"), "the same lanes and ledger");
             require(
                     ledger == null
                             ? before.ledger == null
                             : before.ledger != null && ledger.get("chain").equals(before.ledger.get("chain")),
                     "the same chain");
-            require(forms.containsAll(before.forms()), "all forms that were switched on");
+            require(forms.containsAll(before.forms()), "all protocol features that are already enabled");
         }
 
         private boolean keeps(Document old, String field) {
@@ -883,12 +897,14 @@ public final class Verify {
             Member was = before.document.members.get(member.id);
             Set<String> used = new HashSet<>();
             for (Document earlier : before.documents()) {
-                require(was != null || !earlier.members.containsKey(member.id), "an id that nobody had");
+                require(was != null || !earlier.members.containsKey(member.id), "an id that no former member used");
                 earlier.members.values().forEach(each -> used.addAll(each.keys()));
             }
             for (int use = 0; use < member.keys().size(); use++) {
                 String key = member.keys().get(use);
-                require(!used.contains(key) || (was != null && was.keys().get(use).equals(key)), "a new key");
+                require(
+                        !used.contains(key) || (was != null && was.keys().get(use).equals(key)),
+                        "a key that has not been used before");
             }
             member.requireValidKeys();
         }
@@ -901,7 +917,7 @@ public final class Verify {
             if (ledger != null) {
                 validatorKeys(ledger).forEach(Ed25519::key);
             }
-            require(signed.length <= 160 * 1024, "at most 160 KiB");
+            require(signed.length <= 160 * 1024, "an amendment of at most 160 KiB");
         }
 
         /**
@@ -963,14 +979,14 @@ public final class Verify {
                 tokens.add(matcher.group(1));
                 at = matcher.end();
             }
-            require(text.substring(at).isBlank(), "a policy of words, commas and parentheses");
+            require(text.substring(at).isBlank(), "a policy that contains only names, commas and parentheses");
             Policy policy = policy(tokens, 1);
-            require(tokens.isEmpty(), "nothing after the policy");
+            require(tokens.isEmpty(), "no text after the end of the policy");
             return policy;
         }
 
         private static Policy policy(List<String> tokens, int depth) {
-            require(!tokens.isEmpty(), "more of the policy");
+            require(!tokens.isEmpty(), "a complete policy");
             String word = tokens.remove(0);
             boolean number = !tokens.isEmpty() && tokens.get(0).equals("of");
             boolean list = !tokens.isEmpty()
@@ -981,7 +997,7 @@ public final class Verify {
                 require(word.matches("[1-9]|[1-5][0-9]|6[0-4]"), "a quorum of 1 to 64");
             }
             if (!number && !list) {
-                return new Policy(name(word, "an organization"), List.of());
+                return new Policy(name(word, "a valid organization id"), List.of());
             }
             require(depth <= 3, "a policy with at most three levels");
             return new Policy(word, parts(tokens, depth));
@@ -1002,7 +1018,7 @@ public final class Verify {
         }
 
         private static String role(String token) {
-            name(token.substring("role:".length()), "a role");
+            name(token.substring("role:".length()), "a valid role name");
             return token;
         }
 
@@ -1052,7 +1068,7 @@ public final class Verify {
                     having.add(new SingleMember(party.id));
                 }
             }
-            require(any, "a role that a party has");
+            require(any, "a role that at least one party has");
             return having;
         }
     }
@@ -1350,13 +1366,17 @@ public final class Verify {
             Map<String, Object> rest = new HashMap<>(tree);
             rest.keySet().removeAll(Set.of("numbers", "amendment"));
             fields(rest, "v", "consortium", "lane", "seq", "parent", "attempt", "changes", "refused");
-            require(number(tree.get("v")) == (rest.size() == tree.size() ? 1 : 2), "the version that its fields need");
+            require(
+                    number(tree.get("v")) == (rest.size() == tree.size() ? 1 : 2),
+                    "a batch version that matches its fields");
             version(tree.get("consortium"));
             hex(tree.get("parent"), 32);
             long lane = number(tree.get("lane"));
             long attempt = number(tree.get("attempt"));
-            require(lane >= 0 && lane <= Integer.MAX_VALUE && number(tree.get("seq")) >= 1, "a lane and a place");
-            require(attempt >= 1 && attempt <= Integer.MAX_VALUE, "an attempt from 1");
+            require(
+                    lane >= 0 && lane <= Integer.MAX_VALUE && number(tree.get("seq")) >= 1,
+                    "a valid lane number and sequence number");
+            require(attempt >= 1 && attempt <= Integer.MAX_VALUE, "an attempt number of at least 1");
             List<Change> changes = list(tree.get("changes")).stream().map(Change::of).toList();
             return new Batch(
                     tree,
@@ -1367,11 +1387,13 @@ public final class Verify {
         }
 
         private static List<?> numbers(List<?> numbers) {
-            require(!numbers.isEmpty(), "a number");
+            require(!numbers.isEmpty(), "at least one card sequence number");
             for (Object each : numbers) {
                 long number = number(tuple(each, 2).get(0));
                 Object before = list(each).get(1);
-                require(before == null ? number == 1 : number > 1 && !hex(before, 32).isEmpty(), "the change before");
+                require(
+                        before == null ? number == 1 : number > 1 && !hex(before, 32).isEmpty(),
+                        "the id of the previous change if and only if the sequence number is above 1");
             }
             return numbers;
         }
@@ -1805,26 +1827,28 @@ public final class Verify {
 
         private static void readLaterFields(Map<String, Object> header) {
             long later = LATER.stream().filter(header::containsKey).count();
-            require(number(header.get("v")) == (later > 0 ? 2 : 1), "the version of its fields");
+            require(number(header.get("v")) == (later > 0 ? 2 : 1), "a header version that matches its fields");
             if (header.containsKey("handover")) {
                 Map<String, Object> handover = fields(header.get("handover"), "parties", "history");
-                require(!names(handover.get("parties"), "an organization").isEmpty(), "a party");
+                require(!names(handover.get("parties"), "a valid organization id").isEmpty(), "at least one party");
                 require(handover.get("history") instanceof Boolean, "true or false");
             }
             if (header.containsKey("readers")) {
-                require(!names(header.get("readers"), "an organization").isEmpty(), "a reader");
+                require(!names(header.get("readers"), "a valid organization id").isEmpty(), "at least one reader");
             }
             if (header.containsKey("group")) {
                 List<?> group = list(header.get("group"));
                 group.forEach(each -> hex(each, 32));
                 require(group.size() >= 2 && group.size() <= 8, "a group of 2 to 8 changes");
-                require(new HashSet<>(group).size() == group.size(), "each change of a group once");
-                require(group.contains(header.get("commitment")), "a change that is one of its group");
+                require(new HashSet<>(group).size() == group.size(), "a group without duplicate changes");
+                require(group.contains(header.get("commitment")), "a group that includes the change itself");
             }
             if (header.containsKey("erasure")) {
                 Map<String, Object> erasure = fields(header.get("erasure"), "card", "others");
-                names(erasure.get("others"), "an organization");
-                require(later == 1 && erasure.get("card") instanceof Boolean, "an erasure that does nothing else");
+                names(erasure.get("others"), "a valid organization id");
+                require(
+                        later == 1 && erasure.get("card") instanceof Boolean,
+                        "an erasure with a boolean 'card' and no handover, readers or group");
             }
         }
 
@@ -1832,11 +1856,11 @@ public final class Verify {
             readLaterFields(header);
             version(header.get("consortium"));
             String card = string(header.get("card"));
-            require(card.matches("[0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12}"), "a card");
-            require(Document.SECTIONS.contains(string(header.get("section"))), "a section");
-            name(header.get("author"), "an organization");
+            require(card.matches("[0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12}"), "a valid card id");
+            require(Document.SECTIONS.contains(string(header.get("section"))), "a known section");
+            name(header.get("author"), "a valid organization id");
             if (header.get("parties") != null) {
-                names(header.get("parties"), "an organization");
+                names(header.get("parties"), "a valid organization id");
             }
             List<?> requires = list(header.get("requires"));
             Set<String> required = new LinkedHashSet<>();
@@ -1848,7 +1872,9 @@ public final class Verify {
             number(header.get("deadline"));
             hex(header.get("nonce"), 16);
             Map<String, String> touches = touches(list(header.get("touches")));
-            require(!touches.isEmpty() && touches.size() <= 256 && required.size() <= 256, "1 to 256 touches");
+            require(
+                    !touches.isEmpty() && touches.size() <= 256 && required.size() <= 256,
+                    "1 to 256 touches and at most 256 required changes");
             return touches;
         }
 
@@ -2050,10 +2076,10 @@ public final class Verify {
         static Answer approval(String change, Object tree) {
             List<?> tuple = tuple(tree, 4);
             String basis = string(tuple.get(1));
-            require(Set.of("content", "header").contains(basis), "a basis");
+            require(Set.of("content", "header").contains(basis), "the basis 'content' or 'header'");
             return new Answer(
                     change,
-                    name(tuple.get(0), "an organization"),
+                    name(tuple.get(0), "a valid organization id"),
                     basis,
                     findings(tuple.get(2)),
                     base64(tuple.get(3), 64));
@@ -2062,7 +2088,8 @@ public final class Verify {
         static Answer refusal(String change, List<?> tuple) {
             List<?> reasons = findings(tuple.get(1));
             require(!reasons.isEmpty(), "a reason for the refusal");
-            return new Answer(change, name(tuple.get(0), "an organization"), null, reasons, base64(tuple.get(2), 64));
+            return new Answer(
+                    change, name(tuple.get(0), "a valid organization id"), null, reasons, base64(tuple.get(2), 64));
         }
 
         static Answer late(Object tree) {
@@ -2128,19 +2155,23 @@ public final class Verify {
             body.put("id", null);
             require(
                     id.equals(toHex(digest("SHA3-256", utf8(canonicalJson(body))))),
-                    "the hash of the transaction as its id");
+                    "a transaction id that matches its hash");
             require(line.length <= 512 * 1024 && "2.0".equals(tree.get("version")), "a transaction of version 2.0");
             boolean create = "CREATE".equals(tree.get("operation"));
             require(create || "TRANSFER".equals(tree.get("operation")), "a known operation");
             Map<String, Object> asset = fields(tree.get("asset"), create ? "data" : "id");
-            require(create || !hex(asset.get("id"), 32).isEmpty(), "an asset's id");
-            require(!create || asset.get("data") == null || asset.get("data") instanceof Map, "an asset's data");
+            require(create || !hex(asset.get("id"), 32).isEmpty(), "an asset id");
+            require(
+                    !create || asset.get("data") == null || asset.get("data") instanceof Map,
+                    "asset data that is null or an object");
             require(
                     tree.get("metadata") == null
                             || !object(tree.get("metadata")).isEmpty(),
-                    "metadata");
+                    "metadata that is null or a non-empty object");
             List<?> inputs = list(tree.get("inputs"));
-            require(!inputs.isEmpty() && !(create && inputs.size() > 1), "inputs");
+            require(
+                    !inputs.isEmpty() && !(create && inputs.size() > 1),
+                    "at least one input, and exactly one in a CREATE");
             List<Fulfillment> fulfillments = new ArrayList<>();
             inputs.forEach(input -> fulfillments.add(input(input, create)));
             List<?> outputs = list(tree.get("outputs"));
@@ -2154,7 +2185,7 @@ public final class Verify {
             if (!create) {
                 Map<String, Object> spent = fields(input.get("fulfills"), "transaction_id", "output_index");
                 hex(spent.get("transaction_id"), 32);
-                require(number(spent.get("output_index")) >= 0, "an index");
+                require(number(spent.get("output_index")) >= 0, "a non-negative output index");
             }
             return Fulfillment.of(string(input.get("fulfillment")));
         }
@@ -2164,7 +2195,7 @@ public final class Verify {
             Map<String, Object> condition = fields(output.get("condition"), "details", "uri");
             string(condition.get("uri"));
             Conditions.of(condition.get("details"));
-            require(string(output.get("amount")).matches("[0-9]{1,20}"), "an amount");
+            require(string(output.get("amount")).matches("[0-9]{1,20}"), "an amount of 1 to 20 digits");
         }
 
         private Map<String, Object> spent() {
@@ -2315,7 +2346,7 @@ public final class Verify {
         }
 
         static Condition ofThreshold(int needed, List<Condition> of) {
-            require(needed >= 1 && needed <= of.size(), "a threshold");
+            require(needed >= 1 && needed <= of.size(), "a threshold from 1 to the number of subconditions");
             byte[] parts = Der.set(0xA1, of.stream().map(Condition::der).toList());
             byte[] number = Der.value(0x80, new byte[] {(byte) needed});
             long cost = of.stream()
@@ -2371,7 +2402,7 @@ public final class Verify {
             List<Condition> parts = new ArrayList<>();
             list(map.get("subconditions")).forEach(part -> parts.add(of(part, depth + 1, leaves)));
             long needed = number(map.get("threshold"));
-            require(needed >= 1 && needed <= parts.size(), "a threshold");
+            require(needed >= 1 && needed <= parts.size(), "a threshold from 1 to the number of subconditions");
             return Condition.ofThreshold((int) needed, parts);
         }
 
@@ -2455,7 +2486,7 @@ public final class Verify {
             boolean threshold = item.tag() == 0xA2;
             require(parts.size() == (threshold ? 3 : 2) && (threshold || item.tag() == 0xA4), "a known condition");
             byte[] cost = parts.get(1).value(0x81, -1);
-            require(cost.length >= 1 && cost.length <= 8 && cost[0] >= 0, "a cost");
+            require(cost.length >= 1 && cost.length <= 8 && cost[0] >= 0, "a non-negative cost of 1 to 8 bytes");
             return new Condition(threshold, parts.get(0).value(0x80, 32), new BigInteger(cost).longValueExact());
         }
     }
@@ -2464,7 +2495,9 @@ public final class Verify {
     static final class Der {
         record Item(int tag, byte[] value) {
             byte[] value(int expected, int length) {
-                require(tag == expected && (length < 0 || value.length == length), "a DER value as expected");
+                require(
+                        tag == expected && (length < 0 || value.length == length),
+                        "a DER value with the required tag and length");
                 return value;
             }
         }
@@ -2478,7 +2511,7 @@ public final class Verify {
 
         Item only() {
             List<Item> items = all();
-            require(items.size() == 1, "one DER value");
+            require(items.size() == 1, "exactly one DER value");
             return items.get(0);
         }
 
@@ -2492,7 +2525,7 @@ public final class Verify {
                     require(octets == 1 || octets == 2, "a length of one or two octets");
                     length = octets == 1 ? octet() : octet() << 8 | octet();
                 }
-                require(length <= bytes.length - at, "more bytes of DER");
+                require(length <= bytes.length - at, "a complete DER value");
                 items.add(new Item(tag, Arrays.copyOfRange(bytes, at, at + length)));
                 at += length;
             }
@@ -2500,7 +2533,7 @@ public final class Verify {
         }
 
         private int octet() {
-            require(at < bytes.length, "more bytes of DER");
+            require(at < bytes.length, "a complete DER value");
             return bytes[at++] & 0xFF;
         }
 
@@ -2548,10 +2581,10 @@ public final class Verify {
         }
 
         private static byte[] decode(String text) {
-            require(text.length() <= 44, "a key in base 58");
+            require(text.length() <= 44, "a valid Base58 key");
             BigInteger value = BigInteger.ZERO;
             for (char digit : text.toCharArray()) {
-                require(DIGITS.indexOf(digit) >= 0, "base 58");
+                require(DIGITS.indexOf(digit) >= 0, "only Base58 digits");
                 value = value.multiply(BASE).add(BigInteger.valueOf(DIGITS.indexOf(digit)));
             }
             byte[] bytes = new byte[32];
@@ -2559,7 +2592,7 @@ public final class Verify {
             for (int i = 1; i <= Math.min(32, magnitude.length); i++) {
                 bytes[32 - i] = magnitude[magnitude.length - i];
             }
-            require(encode(bytes).equals(text) && Point.of(bytes) != null, "a key in base 58");
+            require(encode(bytes).equals(text) && Point.of(bytes) != null, "a valid Base58 key");
             return bytes;
         }
     }
@@ -2597,7 +2630,7 @@ public final class Verify {
             } catch (SignatureException undecodable) {
                 return false;
             } catch (GeneralSecurityException impossible) {
-                throw new IllegalStateException("every JDK since 15 has Ed25519", impossible);
+                throw new IllegalStateException("this JDK does not support Ed25519", impossible);
             }
         }
 
@@ -2709,7 +2742,7 @@ public final class Verify {
             }
             return digest.digest();
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every JDK has " + algorithm, impossible);
+            throw new IllegalStateException("this JDK does not support " + algorithm, impossible);
         }
     }
 
@@ -2730,7 +2763,7 @@ public final class Verify {
     /** Checks that the value is an object with exactly the given fields, and returns it. */
     static Map<String, Object> fields(Object tree, String... names) {
         Map<String, Object> map = object(tree);
-        require(map.keySet().equals(Set.of(names)), "an object of " + Set.of(names));
+        require(map.keySet().equals(Set.of(names)), "an object with exactly the fields " + Set.of(names));
         return map;
     }
 
@@ -2746,7 +2779,7 @@ public final class Verify {
     }
 
     static List<?> tuple(Object tree, int size) {
-        require(list(tree).size() == size, "a list of " + size);
+        require(list(tree).size() == size, "a list of " + size + " elements");
         return list(tree);
     }
 
@@ -2779,7 +2812,7 @@ public final class Verify {
     }
 
     static void ascending(Set<String> read, List<?> given) {
-        require(List.copyOf(new TreeSet<>(read)).equals(given), "an ascending list");
+        require(List.copyOf(new TreeSet<>(read)).equals(given), "a list in ascending order without duplicates");
     }
 
     /** Decodes canonical base64url without padding. A negative length accepts any length. */
@@ -2788,7 +2821,7 @@ public final class Verify {
         try {
             bytes = Base64.getUrlDecoder().decode(string(tree));
         } catch (IllegalArgumentException none) {
-            throw new Invalid("base64url");
+            throw new Invalid("valid base64url");
         }
         require(toBase64(bytes).equals(tree) && (length < 0 || bytes.length == length), "canonical base64url");
         return bytes;
@@ -2832,12 +2865,12 @@ public final class Verify {
                         .decode(ByteBuffer.wrap(bytes))
                         .toString();
             } catch (CharacterCodingException notUtf8) {
-                throw new Invalid("UTF-8");
+                throw new Invalid("valid UTF-8");
             }
             Json json = new Json(text);
             Object tree = json.value(0);
             json.space();
-            require(json.at == text.length(), "nothing after the JSON value");
+            require(json.at == text.length(), "no text after the JSON value");
             return tree;
         }
 
@@ -2867,7 +2900,7 @@ public final class Verify {
                 String key = string();
                 space();
                 take(':');
-                require(!members.containsKey(key), "each key of an object once");
+                require(!members.containsKey(key), "an object without duplicate keys");
                 members.put(key, value(depth));
                 space();
                 more = peek() == ',';
@@ -2903,7 +2936,7 @@ public final class Verify {
             take('"');
             String read = out.toString();
             boolean whole = read.codePoints().noneMatch(point -> point >= 0xD800 && point <= 0xDFFF);
-            require(whole, "whole surrogate pairs");
+            require(whole, "a string without unpaired surrogates");
             return read;
         }
 
@@ -2914,7 +2947,7 @@ public final class Verify {
             if (plain >= 0) {
                 return "\"\\/\b\f\n\r\t".charAt(plain);
             }
-            require(next == 'u' && at + 4 <= text.length(), "a known escape");
+            require(next == 'u' && at + 4 <= text.length(), "a valid escape sequence");
             String digits = text.substring(at, at + 4);
             require(digits.matches("[0-9a-fA-F]{4}"), "four hex digits");
             at += 4;
@@ -2928,9 +2961,9 @@ public final class Verify {
                 at++;
             }
             String digits = text.substring(from, at);
-            require(digits.matches("-?(0|[1-9][0-9]{0,18})"), "an integer of 64 bits");
+            require(digits.matches("-?(0|[1-9][0-9]{0,18})"), "a 64-bit integer");
             BigInteger number = new BigInteger(digits);
-            require(number.bitLength() < 64, "an integer of 64 bits");
+            require(number.bitLength() < 64, "a 64-bit integer");
             return number.longValue();
         }
 
@@ -2941,16 +2974,16 @@ public final class Verify {
                     return word.equals("null") ? null : (Object) word.equals("true");
                 }
             }
-            throw new Invalid("JSON");
+            throw new Invalid("a JSON value");
         }
 
         private char peek() {
-            require(at < text.length(), "more JSON");
+            require(at < text.length(), "a complete JSON value");
             return text.charAt(at);
         }
 
         private void take(char expected) {
-            require(peek() == expected, "JSON");
+            require(peek() == expected, "'" + expected + "' in the JSON");
             at++;
         }
 
@@ -3014,72 +3047,83 @@ public final class Verify {
 
     private static final Map<String, String> SENTENCES = Map.ofEntries(
             Map.entry("consortium", "the consortium file is malformed, or not every member signed it"),
-            Map.entry("foreign", "the pack belongs to another consortium than the file that you gave"),
+            Map.entry("foreign", "the pack's consortium differs from the one in the given file"),
             Map.entry("missing", "the lane's first transaction is missing"),
-            Map.entry("unreadable", "the line is not a transaction in canonical JSON whose id is its hash"),
-            Map.entry("unknown-lane", "the transaction belongs to no lane that the consortium file names"),
-            Map.entry("genesis", "the lane does not begin with the transaction that all members signed"),
-            Map.entry("broken-chain", "the transaction does not spend the output of the one before it"),
-            Map.entry("shape", "the transaction does not have one input and one output of amount 1"),
             Map.entry(
-                    "fulfillment",
-                    "the signatures do not verify, or do not fulfill the condition of the output that is spent"),
+                    "unreadable",
+                    "the line is not a valid transaction in canonical JSON, or its id does not match its hash"),
+            Map.entry("unknown-lane", "the transaction does not belong to any lane listed in the consortium file"),
+            Map.entry("genesis", "the lane does not start with the genesis transaction that all members signed"),
+            Map.entry("broken-chain", "the transaction does not spend the output of the previous transaction"),
+            Map.entry("shape", "the transaction does not have exactly one input and one output of amount 1"),
+            Map.entry("fulfillment", "the signatures are invalid or do not fulfill the condition of the spent output"),
             Map.entry("seals", "the organizations that signed the transaction do not satisfy the seal policy"),
-            Map.entry("lock", "the condition of the transaction's output does not follow from the seal policy"),
-            Map.entry("owners-before", "'owners_before' does not name the owners of the output that is spent"),
-            Map.entry("public-keys", "'public_keys' does not name the keys in the condition of the output"),
-            Map.entry("condition-uri", "'uri' does not match 'details' in the condition of the output"),
+            Map.entry("lock", "the spending condition of the transaction's output does not match the seal policy"),
+            Map.entry("owners-before", "'owners_before' does not match the owners of the spent output"),
+            Map.entry("public-keys", "'public_keys' does not match the keys in the output's condition"),
+            Map.entry("condition-uri", "'uri' does not match 'details' in the output's condition"),
             Map.entry("metadata", "the transaction's metadata is not a batch of changes"),
             Map.entry(
                     "consortium-version",
-                    "the batch or change was made under another version of the consortium document"),
-            Map.entry("lane", "the batch or card belongs to another lane"),
-            Map.entry("sequence", "the batch does not have the next number of its lane"),
-            Map.entry("parent", "the batch does not name the lane's last transaction as the one before it"),
+                    "the batch or change was created under a different version of the consortium document"),
+            Map.entry("lane", "the batch or card belongs to a different lane"),
+            Map.entry("sequence", "the batch does not have the next sequence number in its lane"),
+            Map.entry("parent", "the batch's parent is not the lane's latest transaction"),
             Map.entry("limits", "the batch is empty or too large"),
             Map.entry("repeated", "the change is already committed"),
-            Map.entry("policy", "the change names another policy than the section's"),
-            Map.entry("parties", "the change names other parties than its card"),
-            Map.entry("author", "the author may not write this section, or is not a party of the card"),
-            Map.entry("author-signature", "the author's signature does not verify"),
+            Map.entry("policy", "the change's endorsement policy does not match the policy of its section"),
+            Map.entry("parties", "the change's parties do not match the card's parties, or its handover is invalid"),
+            Map.entry("author", "the author is not allowed to write to this section, or is not a party to the card"),
+            Map.entry("author-signature", "the author's signature is invalid"),
             Map.entry(
                     "answers",
-                    "an approval or refusal does not verify, is repeated, or its organization may not answer"),
-            Map.entry("quorum", "the approvals do not satisfy the policy"),
-            Map.entry("bases", "the change corrects a version that is not the current one"),
-            Map.entry("requirements", "a change that this one requires was not committed before it"),
+                    "an approval or refusal is invalid, is a duplicate, or is from an organization that may"
+                            + " not review the change"),
+            Map.entry("quorum", "the approvals do not satisfy the endorsement policy"),
+            Map.entry("bases", "the change is based on a version that is not the current version"),
+            Map.entry("requirements", "the change depends on another change that was not committed before it"),
             Map.entry("card", "the card has not been opened"),
-            Map.entry("section-keys", "no change has created the keys of the section"),
-            Map.entry("amendment", "the amendment does not follow the document in force, or too few signed it"),
-            Map.entry("numbers", "the changes do not have the next numbers of their cards"),
+            Map.entry("section-keys", "the section's keys have not been created by any change"),
+            Map.entry(
+                    "amendment",
+                    "the amendment is not a valid successor to the current consortium document, or has too"
+                            + " few signatures"),
+            Map.entry("numbers", "the changes do not have the next sequence numbers of their cards"),
             Map.entry(
                     "form",
-                    "the change has a form that the consortium has not switched on, or that does not fit its section"),
-            Map.entry("group", "the changes of its group do not all stand, side by side and in their order"),
-            Map.entry("epoch-early", "the lane enters a version that lane 0 has not entered"),
-            Map.entry("unknown-form", "the transaction has a form that only a later version of this program reads"),
+                    "the change uses a protocol feature that the consortium has not enabled, or that does"
+                            + " not apply to its section"),
+            Map.entry("group", "the changes in this change's group are not all present, valid, adjacent and in order"),
+            Map.entry("epoch-early", "the lane enters a consortium version that lane 0 has not entered yet"),
+            Map.entry(
+                    "unknown-form",
+                    "the transaction uses a protocol feature that requires a newer version of this program"),
             Map.entry("proof-missing", "there is no proof that the ledger's nodes committed the transaction"),
             Map.entry("proof-unreadable", "the line is not a proof in canonical JSON"),
-            Map.entry("proof-transaction", "the proof belongs to another transaction, or has it in an ambiguous form"),
-            Map.entry("proof-block", "the pack has no readable block of the height that the proof names"),
-            Map.entry("proof-chain", "the block belongs to another chain than the one that the consortium file names"),
-            Map.entry("proof-height", "the second header does not have the next height"),
-            Map.entry("proof-link", "the second header does not have the hash of the first one"),
             Map.entry(
-                    "proof-validators",
-                    "the block was signed by other validators than those that the consortium file names"),
-            Map.entry("proof-votes", "a validator's vote does not verify"),
-            Map.entry("proof-power", "the votes do not have more than two thirds of the validators' power"),
-            Map.entry("proof-data", "the block does not have the transaction at this place"),
-            Map.entry("proof-results", "the next block does not have this result at this place"),
+                    "proof-transaction",
+                    "the proof is for a different transaction, or encodes the transaction ambiguously"),
+            Map.entry("proof-block", "the pack has no readable block at the height given in the proof"),
+            Map.entry("proof-chain", "the block does not belong to the chain named in the consortium file"),
+            Map.entry("proof-height", "the proof's two block headers do not have consecutive heights"),
+            Map.entry("proof-link", "the proof's second block header does not contain the hash of the first"),
+            Map.entry("proof-validators", "the block's validators do not match those listed in the consortium file"),
+            Map.entry("proof-votes", "the signature on a validator's vote is invalid"),
+            Map.entry(
+                    "proof-power",
+                    "the votes for the block do not exceed two thirds of the validators' voting power"),
+            Map.entry("proof-data", "the block does not contain the transaction at the index given in the proof"),
+            Map.entry(
+                    "proof-results",
+                    "the next block does not confirm the transaction's result at the index given in the proof"),
             Map.entry("proof-refused", "the ledger's nodes rejected the transaction"),
-            Map.entry("proof-surplus", "there is a proof for a transaction that is missing"),
-            Map.entry("attachment-unknown", "no valid content of the card names this file"),
-            Map.entry("attachment-differs", "the file does not match the hash in its entry"),
-            Map.entry("content-unreadable", "the line is not a content in canonical JSON"),
+            Map.entry("proof-surplus", "the pack contains a proof for a transaction that is missing"),
+            Map.entry("attachment-unknown", "no valid content of the card references this file"),
+            Map.entry("attachment-differs", "the file does not match the SHA-256 hash in its name"),
+            Map.entry("content-unreadable", "the line is not valid change content in canonical JSON"),
             Map.entry("content-unknown", "the card has no valid change with this id"),
-            Map.entry("content-repeated", "the pack has the content of this change twice"),
-            Map.entry("commitment", "the content does not match the hash in the change"));
+            Map.entry("content-repeated", "the pack contains this change's content more than once"),
+            Map.entry("commitment", "the content does not match the change's commitment"));
 
     /** Returns a flaw code followed by its explanation. */
     static String explain(String code) {

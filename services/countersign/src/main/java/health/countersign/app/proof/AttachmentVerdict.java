@@ -31,10 +31,10 @@ public record AttachmentVerdict(long referenced, long files, List<String> flaws)
         List<String> flaws = new ArrayList<>();
         for (Digest plain : files) {
             if (!referenced.contains(plain)) {
-                flaws.add("attachment %s: attachment-unknown, no valid content of the card names this file"
+                flaws.add("attachment %s: attachment-unknown, no valid content of the card references this file"
                         .formatted(plain));
             } else if (!digest(pack, card, plain).equals(plain)) {
-                flaws.add("attachment %s: attachment-differs, the file does not match the hash in its entry"
+                flaws.add("attachment %s: attachment-differs, the file does not match the SHA-256 hash in its name"
                         .formatted(plain));
             }
         }

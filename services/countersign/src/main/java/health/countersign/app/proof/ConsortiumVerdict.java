@@ -17,7 +17,7 @@ public record ConsortiumVerdict(String name, boolean compared, Optional<Violatio
     /** A reason why none of the pack's data can be verified. */
     public enum Violation {
         CONSORTIUM("the consortium file is malformed, or not every member signed it"),
-        FOREIGN("the pack belongs to another consortium than the file that you gave");
+        FOREIGN("the pack's consortium differs from the one in the given file");
 
         private final String sentence;
 

@@ -57,7 +57,7 @@ final class PackCardVerifier {
         Optional<DisclosedContent> read =
                 PackFormat.parseCanonical(json, PackFormat.CONTENT_LIMITS, DisclosedContent::of);
         if (read.isEmpty()) {
-            addFlaw(Optional.empty(), "content-unreadable", "the line is not a content in canonical JSON");
+            addFlaw(Optional.empty(), "content-unreadable", "the line is not valid change content in canonical JSON");
             return;
         }
         ChangeId change = read.get().change();
@@ -65,9 +65,9 @@ final class PackCardVerifier {
         if (evidence == null) {
             addFlaw(Optional.of(change), "content-unknown", "the card has no valid change with this id");
         } else if (!seen.add(change)) {
-            addFlaw(Optional.of(change), "content-repeated", "the pack has the content of this change twice");
+            addFlaw(Optional.of(change), "content-repeated", "the pack contains this change's content more than once");
         } else if (!read.get().commitment().equals(evidence.header().commitment())) {
-            addFlaw(Optional.of(change), "commitment", "the content does not match the hash in the change");
+            addFlaw(Optional.of(change), "commitment", "the content does not match the change's commitment");
         } else {
             validContents++;
             read.get().attachments().forEach(attachment -> attachments.add(attachment.plain()));

@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
  * Stops at a break in the chain or at an unsupported transaction, because nothing after it can be verified.
  */
 final class PackLaneVerifier {
-    private static final LedgerViolation UNREADABLE =
-            new LedgerViolation("unreadable", "the line is not a transaction in canonical JSON whose id is its hash");
+    private static final LedgerViolation UNREADABLE = new LedgerViolation(
+            "unreadable", "the line is not a valid transaction in canonical JSON, or its id does not match its hash");
 
     private final int lane;
     private final LedgerVerifier verifier;
