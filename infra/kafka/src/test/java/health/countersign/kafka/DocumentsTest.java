@@ -18,17 +18,19 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that the documentation of topics and ACLs matches their definitions in the code. */
 class DocumentsTest {
+    private static final Path TOPICS_PAGE = Path.of("../../docs/reference/topics.md");
+
     @Test
-    void readmeTopicTableMatchesThePlans() throws IOException {
-        String readme = Files.readString(Path.of("README.md"));
+    void topicTableMatchesThePlans() throws IOException {
+        String page = Files.readString(TOPICS_PAGE);
 
         assertThat(Stream.of(Topic.values()).map(DocumentsTest::row))
-                .allSatisfy(row -> assertThat(readme).contains(row));
+                .allSatisfy(row -> assertThat(page).contains(row));
     }
 
     @Test
-    void architectureTableListsEachEventUnderItsTopic() throws IOException {
-        List<String> lines = Files.readAllLines(Path.of("../../docs/concepts/architecture.md"));
+    void topicTableListsEachEventUnderItsTopic() throws IOException {
+        List<String> lines = Files.readAllLines(TOPICS_PAGE);
 
         for (Topic topic : Topic.values()) {
             for (Class<? extends Event> event : topic.events()) {
@@ -65,9 +67,9 @@ class DocumentsTest {
                 .findFirst()
                 .orElseThrow();
         if (plan.config().get("cleanup.policy").equals("compact")) {
-            return "the last of each key";
+            return "compacted";
         }
         long millis = Long.parseLong(plan.config().get("retention.ms"));
-        return millis < 0 ? "for ever" : Duration.ofMillis(millis).toDays() + " days";
+        return millis < 0 ? "forever" : Duration.ofMillis(millis).toDays() + " days";
     }
 }
