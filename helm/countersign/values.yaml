@@ -1,18 +1,19 @@
-# What runs: README.md has a table of all values. Secrets and the consortium's document are named, never contained.
+# Default values of the Countersign chart. README.md describes every value.
+# Values never contain secrets or the consortium document. They name the Secrets and the ConfigMap that hold them.
 
-# One entry for each organization that this release serves: usually one.
+# The organizations that this release serves, with one entry each. A release usually serves one organization.
 organizations: []
-#  - id: hospital-a                      # as in the consortium document
-#    role: medical                       # or billing, insurance
-#    keysSecret: hospital-a-keys         # approval.key, seal.key, wrapping.key
-#    store:                              # postgres or volume
+#  - id: hospital-a                      # the organization's id in the consortium document
+#    role: medical                       # medical, billing or insurance
+#    keysSecret: hospital-a-keys         # Secret with approval.key, seal.key and wrapping.key
+#    store:                              # where the read model is stored: postgres or volume
 #      postgres:
 #        url: jdbc:postgresql://postgres.databases:5432/hospital_a
 #        user: hospital_a
 #        password: {secret: hospital-a-database, key: password}
-#    validator: {enabled: true}          # what differs from 'validator' below
-#    notification: {enabled: true}       # what differs from 'notification' below
-#    gateway: {enabled: true}            # what differs from 'gateway' below
+#    validator: {enabled: true}          # overrides the 'validator' defaults below
+#    notification: {enabled: true}       # overrides the 'notification' defaults below
+#    gateway: {enabled: true}            # overrides the 'gateway' defaults below
 
 image:
   repository: countersign/countersign
@@ -23,7 +24,8 @@ image:
 
 consortium:
   configMap: countersign-consortium
-  # Its key with the answer to GET /v1/consortium/amendments: says who gets rights on a Kafka that has lost them.
+  # The key in that ConfigMap that holds a saved response of GET /v1/consortium/amendments. If Kafka has lost its data,
+  # the preparation job reads this key to determine which organizations get ACLs.
   amendments: ""
 
 kafka:
@@ -40,24 +42,26 @@ auth:
   audience: ""
   issuers: {}
 
-# What every organization's own service has, unless its entry says otherwise.
+# Defaults for each organization's member service. An entry in 'organizations' can override them.
 member:
   replicas: 1
   host: ""
   kafkaSecret: ""
   tlsSecret: ""
   rules: {}
-  # For FHIR clients; without a publicUrl it is /fhir at the host, and https if the Ingress has a tlsSecret.
+  # FHIR API settings. If publicUrl is empty, the base URL is /fhir on 'host', with https if ingress.tlsSecret is set.
   fhir: {publicUrl: "", writeTimeout: 8s, validation: structure}
-  # How a service asks those of others: for the citations of its claims, and for who read its patients' records.
+  # Addresses and credentials for calls to other organizations' services, for example to fetch the citations for a
+  # claim or to list who read a patient's record there.
   outbound: {}
-  # A day on which a new record of reads may begin although there was one before.
+  # The date (YYYY-MM-DD) on which the service may start a new audit log. Set it only if the previous audit log is lost:
+  # a service that had an audit log does not otherwise start without it.
   newRecord: ""
   resources:
     requests: {cpu: 200m, memory: 768Mi}
     limits: {memory: 768Mi}
 
-# What every organization's validator has, unless its entry says otherwise.
+# Defaults for each organization's validator. An entry in 'organizations' can override them.
 validator:
   enabled: false
   replicas: 1
@@ -71,7 +75,7 @@ validator:
     requests: {cpu: 200m, memory: 1Gi}
     limits: {memory: 1Gi}
 
-# What every organization's notification service has, unless its entry says otherwise.
+# Defaults for each organization's notification service. An entry in 'organizations' can override them.
 notification:
   enabled: false
   replicas: 1
@@ -83,23 +87,23 @@ notification:
   connections: 1000
   origins: []
   webhooks: {enabled: false, networks: [], trustSecret: ""}
-  # Keeps the record of who subscribed to which cards; without one it is in the service's log.
+  # Volume for the audit log of who subscribed to which cards. Without a volume, these entries go to the service's log.
   volume: {}
   resources:
     requests: {cpu: 100m, memory: 1Gi}
     limits: {memory: 1Gi}
 
-# What every organization's gateway for HL7 v2 and X12 has, unless its entry says otherwise.
+# Defaults for each organization's HL7 v2 and X12 gateway. An entry in 'organizations' can override them.
 gateway:
   enabled: false
   host: ""
   tlsSecret: ""
   journalKey: {secret: "", key: journal.key}
-  # How it gets tokens for the organization's own service: oauth or local, as in member.outbound.
+  # How the gateway obtains tokens for its organization's member service: oauth or local, as in member.outbound.
   tokens: {}
-  # As in its settings file: mllp, feeds, x12, delivery, journal.keep.
+  # Gateway settings, in the format of the gateway's settings file: service, mllp, feeds, x12, delivery, journal.keep.
   settings: {}
-  # Peers of a NetworkPolicy: who may connect to the MLLP ports, and where feeds may connect to.
+  # NetworkPolicy peers. 'senders' may connect to the MLLP ports, and outbound feeds may connect to 'receivers'.
   senders: []
   receivers: []
   volume: {size: 10Gi}
@@ -107,7 +111,8 @@ gateway:
     requests: {cpu: 100m, memory: 768Mi}
     limits: {memory: 768Mi}
 
-# Before the first program starts, and before each upgrade.
+# Jobs that run before installation and before each upgrade. They create missing Kafka topics ('topics'), set the Kafka
+# ACLs ('rights') and open the lanes on the ledger ('lanes').
 preparation:
   topics: true
   rights: false
@@ -119,7 +124,8 @@ ingress:
   enabled: false
   className: ""
   tlsSecret: ""
-  # Of nginx's controller: streams stay open, and are not held back until a buffer is full.
+  # Annotations for the ingress-nginx controller. They allow large uploads, keep event streams open and disable
+  # response buffering, which would delay events.
   annotations:
     nginx.ingress.kubernetes.io/proxy-body-size: 100m
     nginx.ingress.kubernetes.io/proxy-buffering: "off"
@@ -139,7 +145,7 @@ networkPolicy:
   services: {ports: [443], to: []}
   webhooks: {ports: [443], to: []}
 
-# Objects for the Prometheus operator: what to ask, and the alerts of alerts.yaml.
+# Resources for the Prometheus Operator: a PodMonitor, and a PrometheusRule with the alerts from alerts.yaml.
 monitoring: {enabled: false, labels: {}}
 
 logLevel: info
