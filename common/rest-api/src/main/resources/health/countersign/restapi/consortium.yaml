@@ -1,24 +1,30 @@
 Amendment:
   description: |
-    The next version of the consortium's document, what comes with it, and who has signed it with a recovery key.
-    `countersign consortium amend` and `agree` make it.
+    The next version of the consortium document, with its accompanying data and the signatures that members created with
+    their recovery keys. The commands `countersign consortium amend` and `countersign consortium agree` create and sign
+    an amendment.
   type: object
   required: [v, document, ledger, forms, contacts, signatures]
   properties:
     v: {type: integer, const: 1, description: The version of this format.}
-    document: {type: object, additionalProperties: true, description: "The document, as in the consortium file."}
+    document:
+      type: object
+      additionalProperties: true
+      description: The consortium document, in the same format as in the consortium file.
     ledger:
-      description: The chain of the ledger and its validators, as in the consortium file.
+      description: The ledger's chain and its validators, in the same format as in the consortium file.
       type: [object, "null"]
       additionalProperties: true
     forms: {$ref: "#/components/schemas/Forms"}
     contacts:
-      description: For who joins or gets new keys, its id, the address of its service, and the keys of its tokens.
+      description: |
+        One item for each member that joins or gets new keys. An item contains the member's id, the URL of its service,
+        and the keys that verify its tokens.
       type: array
       items: {type: array, items: {type: string}}
     signatures: {$ref: "#/components/schemas/MemberSignatures"}
 Forms:
-  description: Names of what the first version of the format does not have.
+  description: The names of protocol features. A protocol feature is a capability that the original protocol lacks.
   type: array
   items: {type: string}
   example: [handover, numbers]
@@ -27,7 +33,7 @@ Amendments:
   required: [amendments, forms]
   properties:
     amendments:
-      description: Those that lane 0 has entered, in their order.
+      description: The amendments that have taken effect on lane 0, oldest first.
       type: array
       items: {$ref: "#/components/schemas/Amendment"}
     forms: {$ref: "#/components/schemas/Forms"}
@@ -36,12 +42,15 @@ Organizations:
   items: {$ref: "#/components/schemas/OrganizationId"}
 Ballot:
   description: |
-    Where an amendment stands: who has `signed`, who is `missing`, and who of those is `required` for it to count.
+    The signing status of an amendment. `signed` lists the members that have signed it, and `missing` lists the members
+    that have not. `required` lists the missing members without whose signatures the amendment cannot take effect.
   type: object
   required: [fingerprint, counts, signed, missing, required, amendment]
   properties:
-    fingerprint: {type: string, description: What people compare before they sign.}
-    counts: {type: boolean, description: Whether it has all signatures that it needs.}
+    fingerprint:
+      type: string
+      description: The fingerprint of the amendment, which people compare before they sign it.
+    counts: {type: boolean, description: Whether the amendment has all the signatures that it needs.}
     signed: {$ref: "#/components/schemas/Organizations"}
     missing: {$ref: "#/components/schemas/Organizations"}
     required: {$ref: "#/components/schemas/Organizations"}
@@ -51,16 +60,18 @@ AmendmentPreview:
   required: [stranded]
   properties:
     stranded:
-      description: Sections that can be written and approved on some cards now, and could not be afterwards.
+      description: |
+        The sections that can currently be written and approved on some cards, but no longer could be after the
+        amendment.
       type: array
       items:
         type: object
         required: [section, count, cards]
         properties:
           section: {$ref: "#/components/schemas/Section"}
-          count: {type: integer, description: How many such cards the consortium has.}
+          count: {type: integer, description: The number of affected cards in the whole consortium.}
           cards:
-            description: At most 100 of those that have this organization as a party.
+            description: Up to 100 of the affected cards of which this organization is a party.
             type: array
             items: {$ref: "#/components/schemas/CardId"}
 LaneVersions:
@@ -69,9 +80,12 @@ LaneVersions:
     type: object
     required: [lane, version]
     properties:
-      lane: {type: integer, description: "Its number, from 0."}
-      version: {type: integer, description: The version of the consortium that holds on it.}
-      draft: {type: string, description: "At `/v1/consortium/epochs`: the transaction of an epoch that waits for seals."}
+      lane: {type: integer, description: The zero-based number of the lane.}
+      version: {type: integer, description: The version of the consortium document that is in force on the lane.}
+      draft:
+        type: string
+        description: |
+          The transaction of an epoch that is waiting for seals. Only `/v1/consortium/epochs` returns this field.
 EpochDrafts:
   type: object
   required: [lanes]
@@ -83,42 +97,53 @@ RecoverySeal:
   additionalProperties: false
   properties:
     lane: {type: integer, minimum: 0, description: The lane of the draft.}
-    message: {type: string, pattern: '^[0-9a-f]{64}$', description: The 32 bytes that seals of the draft sign.}
-    signature: {type: string, description: "By the recovery key, in base64url."}
+    message:
+      type: string
+      pattern: '^[0-9a-f]{64}$'
+      description: The 32 bytes that a seal of the draft signs, in hexadecimal.
+    signature: {type: string, description: "The signature created with the recovery key, in base64url."}
 MemberStatus:
   type: object
   required: [id, name, roles, keys, keysVersion]
   properties:
     id: {$ref: "#/components/schemas/OrganizationId"}
-    name: {type: string, description: "Its name, as people see it."}
+    name: {type: string, description: The member's display name.}
     roles: {type: array, items: {type: string}}
-    keys: {type: object, additionalProperties: {type: string}, description: "Its public keys, by use."}
-    keysVersion: {type: integer, description: The version since which it has them.}
-    keysSince:
-      description: When this service saw that version begin; for version 1, the time of the first proposal.
+    keys: {type: object, additionalProperties: {type: string}, description: "The member's public keys, by purpose."}
+    keysVersion:
       type: integer
-    lastHeard: {type: integer, description: When it last proposed or answered.}
+      description: The version of the consortium document that introduced the member's current keys.
+    keysSince:
+      description: |
+        The time at which this service saw `keysVersion` take effect. For version 1, this is the time of the first
+        proposal.
+      type: integer
+    lastHeard: {type: integer, description: "The time at which the member last proposed, approved or refused a change."}
     silentSince:
-      description: The time of the first proposal after that which it was asked to approve, if that is 30 seconds ago.
+      description: |
+        The time of the first proposal that the member was asked to approve after `lastHeard`. The field is present only
+        if that proposal is at least 30 seconds old.
       type: integer
 ConsortiumStatus:
-  description: Times are milliseconds since 1970-01-01 UTC.
+  description: The status of the consortium. All times are in milliseconds since 1970-01-01 UTC.
   type: object
   required: [organization, at, version, forms, amendable, members, lanes, pending, waiting, certificates]
   properties:
     organization: {$ref: "#/components/schemas/OrganizationId"}
-    at: {type: integer, description: The time by this service's clock.}
-    version: {type: integer, description: The version that lane 0 has entered.}
+    at: {type: integer, description: The current time on this service's clock.}
+    version: {type: integer, description: The version of the consortium document that is in force on lane 0.}
     forms: {$ref: "#/components/schemas/Forms"}
-    amendable: {type: boolean, description: Whether this service can use the Kafka topic of amendments.}
+    amendable: {type: boolean, description: Whether this service can use the Kafka topic for amendments.}
     members: {type: array, items: {$ref: "#/components/schemas/MemberStatus"}}
     lanes: {$ref: "#/components/schemas/LaneVersions"}
     pending:
-      description: Amendments that could follow this version.
+      description: The proposed amendments that could follow the current version.
       type: array
       items: {$ref: "#/components/schemas/Ballot"}
     waiting:
-      description: Undecided changes, by section and by whose answers could decide. If nobody's, they wait for seals.
+      description: |
+        The pending changes, grouped by section and by the organizations whose responses could decide them. If
+        `awaiting` is empty, the changes are waiting for seals.
       type: array
       items:
         type: object
@@ -126,15 +151,18 @@ ConsortiumStatus:
         properties:
           section: {$ref: "#/components/schemas/Section"}
           awaiting: {$ref: "#/components/schemas/Organizations"}
-          changes: {type: integer, description: How many they are.}
-          since: {type: integer, description: When the oldest was proposed.}
+          changes: {type: integer, description: The number of changes in the group.}
+          since: {type: integer, description: The time at which the oldest change in the group was proposed.}
     certificates:
-      description: Those that this service's settings name.
+      description: The certificates that are configured in this service's settings.
       type: array
       items:
         type: object
         required: [use, subject, ends]
         properties:
-          use: {type: string, enum: [http, kafka], description: Where it is shown.}
-          subject: {type: string, description: Whom it names.}
-          ends: {type: integer, description: When it expires.}
+          use:
+            type: string
+            enum: [http, kafka]
+            description: The kind of connection on which the certificate is presented.
+          subject: {type: string, description: The subject of the certificate.}
+          ends: {type: integer, description: The time at which the certificate expires.}

@@ -4,51 +4,63 @@ info:
   version: "1"
   license: {name: Apache-2.0, identifier: Apache-2.0}
   description: |
-    The REST API of one organization's service. A *card* is the record of one patient that several organizations, its
-    *parties*, share. You submit *changes* to cards; the other organizations check and sign them automatically, and then
-    they are *committed* to a ledger. Reads are answered from this organization's own copy.
+    The REST API of one organization's Countersign service. A *card* is the record of one patient. The organizations
+    that share a card are its *parties*. You submit *changes* to a card, and the other organizations check and sign each
+    change automatically. The change is then *committed*, which means that it is stored on a shared ledger. Read
+    requests are served from this organization's own read model.
 
-    **Authentication.** Send a bearer token whose audience (`aud`) is this organization. Only callers of the
-    organization itself may use this API, except for citations, which callers of other organizations can get too.
+    **Terms.** A card is divided into *sections*, such as `medical` and `billing`, and each section has its own readers.
+    An *entry* is one FHIR R4 resource on a card. A *lane* is one chain of transactions on the ledger, and each card
+    belongs to one lane. A *seal* is an organization's signature on a transaction. The *audit log* records who read
+    which patient's data.
 
-    **Writing.** `202` means that the change is signed and cannot be lost, not that it is committed. To learn that, read
-    its report at the address in `Location`. With `Prefer: wait=20`, the report comes as soon as the change is
-    committed, rejected or expired, or after 20 seconds.
+    **Authentication.** Send a bearer token whose audience (`aud`) is this organization. Only this organization's own
+    callers may use the API, except where an operation states otherwise. For example, callers from other organizations
+    can request citations.
 
-    **Errors** are `application/problem+json` (RFC 9457). The meaning of a `code` never changes. If `retryable` is true,
-    send the same request again.
+    **Writing.** A `202` response means that the change is signed and stored durably, not that it is committed. To learn
+    whether the change is committed, read its report at the path in the `Location` header. If you request the report
+    with `Prefer: wait=20`, the service responds as soon as the change is committed, rejected or expired, or after 20
+    seconds at the latest.
 
-    For FHIR clients there is `/fhir`, described at `/fhir/metadata`. Systems that export their records every night send
-    them there: each entry stands once, in its latest version.
+    **Errors.** Error responses have the media type `application/problem+json` (RFC 9457). The meaning of a `code` never
+    changes. If `retryable` is true, you can send the same request again.
+
+    **FHIR.** FHIR clients use the endpoint `/fhir`, whose CapabilityStatement is at `/fhir/metadata`. Use that endpoint
+    for nightly exports too. Its imports are idempotent, so each entry appears on the card once, in its latest version.
 servers: [{url: /, description: This service}]
 tags:
-  - {name: Cards, description: "Patients' records, each with one section for each kind of data."}
-  - {name: Proposals, description: "Submitted changes, and what the other organizations answered."}
-  - {name: Erasures, description: "Contents that all their holders agree to destroy."}
-  - {name: Citations, description: "Proofs of single fields of an entry, for organizations that may not read all of it."}
-  - {name: Proofs, description: "All that is needed to check a record without believing this service."}
-  - {name: Consortium, description: "Members, keys and terms, and the amendments that change them."}
-  - {name: Catalogue, description: The meaning of codes.}
+  - {name: Cards, description: Patient records. Each card has one section for each kind of data.}
+  - {name: Proposals, description: "Submitted changes, with the approvals and refusals of the other organizations."}
+  - {name: Erasures, description: Deletion of content with the approval of all organizations that hold it.}
+  - name: Citations
+    description: Proofs of individual fields of an entry, for organizations that may not read the whole entry.
+  - {name: Proofs, description: The data needed to verify a record without trusting this service.}
+  - {name: Consortium, description: "The consortium's members, keys and policies, and the amendments that change them."}
+  - {name: Catalogue, description: Explanations of the codes that appear in reports.}
 
 paths:
   /v1/cards:
     get:
       operationId: listCards
       tags: [Cards]
-      summary: List cards, or find those of a person
+      summary: List cards or find a patient's cards
       description: |
-        Returns the ids of cards, in ascending order. With `identifier` or `patient`, they are the cards that have such
-        a Patient, also cards that are not confirmed yet; it is 403 if this organization may not read the section
-        `identity`. Without either, they are all confirmed cards of which this organization is a party.
+        Returns card ids in ascending order.
 
-        Each card in the answer is recorded as read, and a search that finds nobody as it was asked.
+        With `identifier` or `patient`, the response lists the cards that have a matching Patient, including cards whose
+        first change is not committed yet. Such a search returns 403 if this organization may not read the `identity`
+        section. Without these parameters, the response lists all committed cards of which this organization is a party.
+
+        The audit log records a read of each card in the response. If a search finds no patient, the audit log records
+        the search criteria.
       security: [{token: ["cards:read"]}]
       parameters:
         - name: identifier
           in: query
           description: |
-            An identifier of the Patient, such as a medical record number, from any organization: `system|value`, or
-            `value` alone for any system. It cannot be combined with `patient`.
+            An identifier of the Patient, such as a medical record number, that any organization assigned. Use
+            `system|value`, or `value` alone to match any system. This parameter cannot be combined with `patient`.
           schema: {type: string, pattern: '[^|]$'}
           example: "urn:oid:1.2.36.146.595.217.0.1|12345"
         - name: patient
@@ -57,7 +69,9 @@ paths:
           schema: {type: string, pattern: '[^|]$'}
         - name: after
           in: query
-          description: Return only cards after this one. The address in `Link` has it.
+          description: |
+            Returns only the cards that follow this card id. The path in the `Link` header sets this parameter for the
+            next page.
           schema: {$ref: "#/components/schemas/CardId"}
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Purpose"
@@ -75,9 +89,9 @@ paths:
       tags: [Cards]
       summary: Open a card
       description: |
-        Opens a card for a patient and returns its id. Send a Patient, and other entries of the section `identity` if
-        you have some, such as the patient's relatives. Entries of other sections follow as changes, which you can send
-        at once.
+        Opens a card for a patient and returns the card's id. Send a Patient and, optionally, other entries of the
+        `identity` section, such as the patient's relatives. Submit the entries of other sections as separate changes.
+        You can submit those changes immediately, without waiting for the first change to be committed.
       security: [{token: ["cards:write"]}]
       parameters:
         - $ref: "#/components/parameters/IdempotencyKey"
@@ -85,8 +99,8 @@ paths:
         - name: registration
           in: query
           description: |
-            `new` declares that the data was collected anew. Without it, an erased patient or entry is refused with 422,
-            `patient-erased` or `entry-erased`.
+            The value `new` declares that the data was collected again after an erasure. Without this parameter, the
+            service rejects an erased patient or entry with 422 (`patient-erased` or `entry-erased`).
           schema: {type: string, enum: [new]}
       requestBody:
         required: true
@@ -107,14 +121,14 @@ paths:
       tags: [Cards]
       summary: Read a card
       description: |
-        Returns the current version of each entry, by section. Entries that the other organizations have not confirmed
-        are listed apart, under `unconfirmed`. Sections that this organization may not read are empty. The request is
-        recorded as a read.
+        Returns the current version of each entry, grouped by section. Entries that are not committed yet are listed
+        separately, under `unconfirmed`. Sections that this organization may not read are empty. The request is recorded
+        in the audit log.
       security: [{token: ["cards:read"]}]
       parameters: [$ref: "#/components/parameters/Purpose", $ref: "#/components/parameters/Attachments"]
       responses:
         "200":
-          description: The card as this organization may see it.
+          description: The parts of the card that this organization may read.
           content: {application/json: {schema: {$ref: "#/components/schemas/Card"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -129,12 +143,13 @@ paths:
       tags: [Cards]
       summary: Add or correct entries
       description: |
-        Adds entries to a card, or new versions of entries: an entry replaces the one on the card that has the same type
-        and id. If another organization wrote the current version, name that version in `bases`, or you get
-        `base-missing`. All entries of a change must belong to one section, and are committed together or not at all.
+        Adds entries, or new versions of entries, to a card. A submitted entry replaces the entry on the card that has
+        the same type and id. If another organization wrote the current version, specify that version in `bases`;
+        otherwise, the request fails with `base-missing`. All entries of a change must belong to one section, and they
+        are committed atomically.
 
-        If the current version changes before yours is committed, the report of your change has the outcome `stale`.
-        Read the card again, and send your change with the new version in `bases`.
+        If another change updates the entry before your change is committed, the report of your change has the outcome
+        `stale`. In that case, read the card again and resubmit your change with the new version in `bases`.
       security: [{token: ["cards:write"]}]
       parameters:
         - $ref: "#/components/parameters/IdempotencyKey"
@@ -142,8 +157,8 @@ paths:
         - name: registration
           in: query
           description: |
-            `new` declares that the data was collected anew. Without it, an erased patient or entry is refused with 422,
-            `patient-erased` or `entry-erased`.
+            The value `new` declares that the data was collected again after an erasure. Without this parameter, the
+            service rejects an erased patient or entry with 422 (`patient-erased` or `entry-erased`).
           schema: {type: string, enum: [new]}
       requestBody:
         required: true
@@ -164,17 +179,18 @@ paths:
       tags: [Cards]
       summary: List pairs of cards that need a decision
       description: |
-        Returns the links whose Patients contradict each other, followed by the unlinked cards that may belong to one
-        person. A page can be short or empty although another one follows: continue for as long as there is a `next`.
+        Returns the pairs of linked cards whose Patients contradict each other, followed by the pairs of unlinked cards
+        that may belong to the same person. A page can be short or empty even though more pages follow, so continue
+        until the response has no `next`.
       security: [{token: ["cards:read"]}]
       parameters:
         - name: card
           in: query
-          description: Returns all pairs of this card's person on one page.
+          description: Returns only the pairs that involve this card's patient, all on one page.
           schema: {$ref: "#/components/schemas/CardId"}
         - name: after
           in: query
-          description: The value of `next` of the previous page.
+          description: The value of `next` from the previous page.
           schema: {type: string, pattern: '^(links|duplicates\.[0-9a-f-]{36})\.[0-9a-f-]{36}$'}
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Purpose"
@@ -194,9 +210,10 @@ paths:
       tags: [Cards]
       summary: Decide whether two cards belong to one person
       description: |
-        Records a person's decision on both cards, for all organizations. `same` links the cards, or confirms a link that
-        another organization made. `different` removes their links and ends the warnings. A later decision replaces an
-        earlier one. This organization must be a party of both cards.
+        Records a user's decision on both cards, where it applies to all organizations. The decision `same` links the
+        cards, or confirms a link that another organization created. The decision `different` removes the links between
+        the cards and stops the duplicate warnings. A later decision replaces an earlier one. This organization must be
+        a party of both cards.
       security: [{token: ["cards:write"]}]
       parameters:
         - $ref: "#/components/parameters/Purpose"
@@ -238,16 +255,17 @@ paths:
     post:
       operationId: handOverCard
       tags: [Cards]
-      summary: Give a card other parties
+      summary: Change the parties of a card
       description: |
-        Hands a card over, such as to the hospital that the patient goes to. This is a change of the section `identity`,
-        and the parties that the card has approve it. Afterwards each section gets a new key with its next change: who
-        is a party no longer keeps what it has, and reads nothing later.
+        Hands a card over to a new set of parties, for example when the patient moves to another hospital. A handover is
+        a change to the `identity` section, and the card's current parties approve it. After the handover, each section
+        gets a new key with its next change. A former party keeps the data that it already has, but cannot read data
+        that is written later.
 
-        Linked cards of the same person are handed over too, each by a change in `linkedChanges`. `warnings` reports the
-        cards that were left out.
+        Linked cards of the same person are handed over too, each by a separate change that is listed in
+        `linkedChanges`. The `warnings` field reports the cards that were left out.
 
-        It is possible once the consortium has made its first amendment.
+        Handovers are available after the consortium has adopted its first amendment.
       security: [{token: ["cards:write"]}]
       parameters:
         - $ref: "#/components/parameters/IdempotencyKey"
@@ -262,16 +280,19 @@ paths:
               additionalProperties: false
               properties:
                 parties:
-                  description: All organizations that the card has afterwards.
+                  description: The complete list of the card's parties after the handover.
                   type: array
                   minItems: 1
                   items: {type: string}
                 history:
                   description: |
-                    Whether they may read what was written before, in the sections that they read. Who the patient is,
-                    and what she has consented to, they always may.
+                    Whether the new parties may read data that was written before the handover, in the sections that
+                    they may read. They can always read the patient's identity and consents.
                   type: boolean
-                reason: {type: string, maxLength: 2000, description: Why. The readers of the card see it.}
+                reason:
+                  type: string
+                  maxLength: 2000
+                  description: The reason for the handover. The readers of the card can see it.
       responses:
         "202": {$ref: "#/components/responses/Submitted"}
         "400": {$ref: "#/components/responses/Malformed"}
@@ -288,11 +309,13 @@ paths:
       tags: [Cards]
       summary: Open a card in an emergency
       description: |
-        Lets this organization read a card for 24 hours, also one of which it is no party. A party writes a Consent with
-        the reason, which the patient and all parties see. The card can be read here when that is committed.
+        Gives this organization read access to a card for 24 hours, even if it is not a party of the card. One of the
+        parties writes a Consent that contains the reason, which the patient and all parties can see. The card becomes
+        readable at this service when that Consent is committed.
 
-        Only for organizations that read the section `medical`, and after the consortium's first amendment (else 422,
-        `amendment-missing`). Services call each other here with the scope `emergencies:write`.
+        This operation is available only to organizations that may read the `medical` section. The consortium must have
+        adopted its first amendment; otherwise, the request fails with 422 (`amendment-missing`). The services of other
+        organizations call this operation with the scope `emergencies:write`.
       security: [{token: ["cards:read"]}]
       requestBody:
         required: true
@@ -306,7 +329,7 @@ paths:
                 reason: {type: string, minLength: 1, maxLength: 190, example: unconscious after a fall}
       responses:
         "202":
-          description: The Consent is proposed.
+          description: The Consent has been proposed.
           content:
             application/json:
               schema:
@@ -317,7 +340,7 @@ paths:
                   change: {$ref: "#/components/schemas/ChangeId"}
                   until: {type: string, format: date-time}
         "502":
-          description: "`no-answer`: no party's service has opened the card."
+          description: "`no-answer`: none of the parties' services granted emergency access to the card."
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -331,13 +354,14 @@ paths:
       tags: [Cards]
       summary: Find a patient's card by demographics in an emergency
       description: |
-        Searches this organization and all other members that register patients, including cards of which this
-        organization is not a party. The response has a card id only if exactly one person matches closely. Linked cards
-        are one person. Use the id to open the card in an emergency. A match appears in the patient's audit log.
+        Searches this organization and all other members that register patients. The search includes cards of which this
+        organization is not a party. The response contains a card id only if exactly one person matches closely. Linked
+        cards count as one person. Use the id to open the card in an emergency. A match appears in the patient's audit
+        log.
 
-        Only for organizations that read the section `medical`. Services call each other here with the scope
-        `emergencies:write`. Within 10 minutes, a service accepts 30 queries from each of its users and 60 from each
-        other member.
+        This operation is available only to organizations that may read the `medical` section. The services of other
+        organizations call it with the scope `emergencies:write`. The rate limit per 10 minutes is 30 queries from each
+        of a service's own users and 60 queries from each other member.
       security: [{token: ["cards:read"]}]
       requestBody:
         required: true
@@ -372,7 +396,8 @@ paths:
                   linkedCards:
                     type: array
                     items: {$ref: "#/components/schemas/CardId"}
-                    description: Only for services. The other cards of the matching person.
+                    description: |
+                      The other cards of the matching person. Only other organizations' services receive this field.
                   unanswered:
                     type: array
                     items: {type: string}
@@ -382,7 +407,9 @@ paths:
           description: "`too-few-fields`: the Patient lacks a given name, a family name or a full birth date."
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "429":
-          description: "`too-many-queries`: the rate limit is reached. `Retry-After` has the seconds to wait."
+          description: |
+            `too-many-queries`: the rate limit has been reached. The `Retry-After` header gives the number of seconds to
+            wait.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -394,15 +421,19 @@ paths:
     post:
       operationId: proposeErasure
       tags: [Erasures]
-      summary: Propose to erase a section or a card
+      summary: Propose the erasure of a section or a card
       description: |
-        People at every other holder must approve it within 30 days. Then all holders delete what was written there.
+        Proposes to erase one section or the whole card. A *holder* is a member that may read the section and is, or
+        once was, a party or reader of the card. A person at every other holder must approve the erasure within 30 days.
+        All holders then delete the content of the section or card.
 
-        Only for parties that write the section, or `identity` for the whole card, and after the consortium's first
-        amendment (else 422, `amendment-missing`). A section that was never written is 422, `nothing-to-erase`.
+        Only a party that may write the section can propose its erasure. To erase the whole card, the party must be
+        allowed to write the `identity` section. The request fails with 422 if the consortium has not adopted its first
+        amendment (`amendment-missing`), or if the section was never written (`nothing-to-erase`).
 
-        Each linked card of the same person gets an erasure of its own, which its holders answer separately. The
-        response lists these cards in `linked`. `flags` reports further cards that the request does not cover.
+        Each linked card of the same person gets its own erasure, which the holders of that card approve or refuse
+        separately. The response lists these cards in `linked`. The `flags` field reports further cards that the request
+        does not cover.
       security: [{token: ["cards:erase"]}]
       parameters: [$ref: "#/components/parameters/Purpose"]
       requestBody:
@@ -410,7 +441,7 @@ paths:
         content:
           application/json:
             schema:
-              description: One of the two.
+              description: Specify either `section` or `wholeCard`.
               type: object
               additionalProperties: false
               properties:
@@ -429,13 +460,15 @@ paths:
     get:
       operationId: listErasures
       tags: [Erasures]
-      summary: List the erasures that are not decided
-      description: Those that wait for this organization have it in `awaiting`. The request is recorded as a read.
+      summary: List pending erasures
+      description: |
+        Returns the erasures that have not been decided yet. If an erasure is waiting for this organization's approval,
+        its `awaiting` field includes this organization. The request is recorded in the audit log.
       security: [{token: ["cards:read"]}]
       parameters: [$ref: "#/components/parameters/Purpose"]
       responses:
         "200":
-          description: Their reports, the oldest first.
+          description: The reports of the pending erasures, oldest first.
           content:
             application/json:
               schema:
@@ -455,9 +488,11 @@ paths:
       tags: [Erasures]
       summary: Approve or refuse an erasure
       description: |
-        An approval cannot be taken back: when all holders have given theirs, the contents are destroyed. One refusal ends
-        the erasure. 409 says that this organization has given another answer, that the erasure has ended, or that it
-        does not ask all holders.
+        Records this organization's approval or refusal of an erasure. An approval cannot be withdrawn. When all holders
+        have approved, the content is destroyed. A single refusal ends the erasure.
+
+        The request fails with 409 if this organization has already responded differently, if the erasure has ended, or
+        if the erasure does not include all holders.
       security: [{token: ["cards:erase"]}]
       parameters: [$ref: "#/components/parameters/Purpose"]
       requestBody:
@@ -465,15 +500,18 @@ paths:
         content:
           application/json:
             schema:
-              description: One of the two.
+              description: Specify either `approve`, to approve the erasure, or `keepUntil`, to refuse it.
               type: object
               additionalProperties: false
               properties:
                 approve: {type: boolean, const: true}
-                keepUntil: {type: string, format: date, description: Until when this organization must keep it.}
+                keepUntil:
+                  type: string
+                  format: date
+                  description: The date until which this organization must retain the data.
               example: {keepUntil: "2036-12-31"}
       responses:
-        "204": {description: The answer is signed and sent.}
+        "204": {description: The approval or refusal has been signed and sent.}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -487,14 +525,14 @@ paths:
       tags: [Cards]
       summary: Read the history of a card
       description: |
-        Returns all committed changes in the order of the ledger, with their entries and the organizations that approved
-        and sealed them, and the state of all other changes. A card has no history before its first change is committed
-        (404). The request is recorded as a read.
+        Returns all committed changes in ledger order, with their entries and the organizations that approved and sealed
+        them. The response also gives the state of every change that is not committed. Until the first change of a card
+        is committed, the card has no history and the request returns 404. The request is recorded in the audit log.
       security: [{token: ["cards:read"]}]
       parameters: [$ref: "#/components/parameters/Purpose", $ref: "#/components/parameters/Attachments"]
       responses:
         "200":
-          description: The history.
+          description: The history of the card.
           content: {application/json: {schema: {$ref: "#/components/schemas/History"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -507,15 +545,15 @@ paths:
     get:
       operationId: listProposals
       tags: [Cards]
-      summary: List what is not committed
+      summary: List the uncommitted changes of a card
       description: |
-        Returns the reports of all changes of the card that wait for other organizations, or were rejected or expired,
-        with their entries. The request is recorded as a read.
+        Returns the reports and entries of the card's changes that are waiting for other organizations, were rejected or
+        have expired. The request is recorded in the audit log.
       security: [{token: ["cards:read"]}]
       parameters: [$ref: "#/components/parameters/Purpose"]
       responses:
         "200":
-          description: The reports.
+          description: The reports of the uncommitted changes.
           content: {application/json: {schema: {$ref: "#/components/schemas/ProposalList"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -528,24 +566,26 @@ paths:
     get:
       operationId: listReads
       tags: [Cards]
-      summary: List who read a card
+      summary: Read the audit log of a card
       description: |
-        Returns all reads of the card at this organization's service, the oldest first. The request itself is recorded,
-        too. Searches that found nobody are listed for the card `00000000-0000-0000-0000-000000000000`.
+        Returns all reads of the card at this organization's service, oldest first. This request is also recorded in the
+        audit log. Searches that found no patient are listed under the card id `00000000-0000-0000-0000-000000000000`.
       security: [{token: ["cards:read"]}]
       parameters:
         - name: after
           in: query
-          description: Return only reads after the one with this `number`. The address in `Link` has it.
+          description: |
+            Returns only the audit log entries that follow the entry with this `number`. The path in the `Link` header
+            sets this parameter for the next page.
           schema: {type: string, pattern: '^[0-9]{1,18}$'}
         - name: limit
           in: query
-          description: The longest page to return. Without it, a page has at most 10,000 reads.
+          description: The maximum page size. If it is omitted, a page has up to 10,000 audit log entries.
           schema: {type: integer, minimum: 1, maximum: 999}
         - $ref: "#/components/parameters/Purpose"
       responses:
         "200":
-          description: A page of reads.
+          description: A page of audit log entries.
           headers: {Link: {$ref: "#/components/headers/Link"}}
           content: {application/json: {schema: {$ref: "#/components/schemas/ReadList"}}}
         "400": {$ref: "#/components/responses/Malformed"}
@@ -560,19 +600,20 @@ paths:
       tags: [Cards]
       summary: Fetch the encrypted file of an attachment
       description: |
-        For services of organizations that read the section of an entry which names the file. People and their programs
-        read attachments at `/fhir/Binary/{file}`.
+        Returns the encrypted file of an attachment to another organization's service. That organization must be allowed
+        to read the section of an entry that refers to the file. Users and client applications read attachments at
+        `/fhir/Binary/{file}` instead.
       security: [{token: ["attachments:read"]}]
       parameters:
         - name: file
           in: path
           required: true
-          description: The SHA-256 of the encrypted bytes.
+          description: The SHA-256 hash of the encrypted file.
           schema: {type: string, pattern: '^[0-9a-f]{64}$'}
           example: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
       responses:
         "200":
-          description: The encrypted bytes.
+          description: The encrypted file.
           content: {application/octet-stream: {}}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -585,34 +626,37 @@ paths:
       - name: organization
         in: path
         required: true
-        description: The id of the organization at whose service the card was read.
+        description: The id of the organization whose audit log is requested.
         schema: {type: string, pattern: '^[a-z][a-z0-9-]{1,62}$'}
         example: hospital-b
     get:
       operationId: listReadsAt
       tags: [Cards]
-      summary: List who read a card at an organization
+      summary: Read a card's audit log at a given organization
       description: |
-        For patients with a token for `patient/*.read`: returns who read their card at any organization that takes part in
-        it, the latest first. Their own organization's service asks the other one. It tells organizations, roles, purposes
-        and times, and no names.
+        Lets a patient see the reads of their card at any organization that takes part in the card, newest first. The
+        patient needs a token with the scope `patient/*.read`. The service of the patient's own organization fetches the
+        audit log entries from the other organization. The entries contain organizations, roles, purposes and times, but
+        no user names.
 
-        Services of other organizations ask here with the scope `reads:read`; they can only name this organization. The
-        request is recorded as a read at both.
+        The services of other organizations call this operation with the scope `reads:read`, and can request only this
+        organization's audit log. Both organizations record the request in their audit logs.
       security: [{token: ["patient/*.read"]}, {token: ["reads:read"]}]
       parameters:
         - name: earlier
           in: query
-          description: Return only reads before those that were seen. The address in `Link` has it.
+          description: |
+            Returns only the audit log entries that are older than those on the previous page. The path in the `Link`
+            header sets this parameter for the next page.
           schema: {type: string, pattern: '^[0-9]{1,18}$'}
         - name: limit
           in: query
-          description: The most reads to return.
+          description: The maximum number of audit log entries to return.
           schema: {type: integer, minimum: 1, maximum: 999, default: 100}
         - $ref: "#/components/parameters/Purpose"
       responses:
         "200":
-          description: A page of reads.
+          description: A page of audit log entries.
           headers: {Link: {$ref: "#/components/headers/Link"}}
           content: {application/json: {schema: {$ref: "#/components/schemas/NamelessReads"}}}
         "400": {$ref: "#/components/responses/Malformed"}
@@ -621,7 +665,8 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "502":
           description: |
-            `no-answer`: the organization's service is away, or does not have this route yet. It may have been read there.
+            `no-answer`: the other organization's service is unavailable, or does not support this operation yet. This
+            error does not mean that nobody has read the card there.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         default: {$ref: "#/components/responses/Problem"}
 
@@ -629,25 +674,28 @@ paths:
     get:
       operationId: listUnclaimedCitations
       tags: [Citations]
-      summary: List citations that no claim followed
+      summary: List citations that were not followed by a claim
       description: |
-        Returns the citations that organizations got more than 30 days ago and for which they committed no claim within
-        30 days: none on that card, or none for the visit that they named, as far as this organization reads claims.
-        The request is recorded as a read of each card.
+        Returns the citations that another organization obtained more than 30 days ago without committing a claim within
+        the next 30 days. A citation is listed if the organization committed no claim on that card or its linked cards.
+        If this organization may read claims, a citation is also listed if there is no claim for the visit that the
+        citation request named. The audit log records the request as a read of each listed card.
       security: [{token: ["cards:read"]}]
       parameters:
         - name: after
           in: query
-          description: Return only citations after the one with this `number`. The address in `Link` has it.
+          description: |
+            Returns only the citations that follow the citation with this `number`. The path in the `Link` header sets
+            this parameter for the next page.
           schema: {type: string, pattern: '^[0-9]{1,18}$'}
         - name: limit
           in: query
-          description: The longest page to return. Without it, a page has at most 10,000 citations.
+          description: The maximum page size. If it is omitted, a page has up to 10,000 citations.
           schema: {type: integer, minimum: 1, maximum: 999}
         - $ref: "#/components/parameters/Purpose"
       responses:
         "200":
-          description: A page of citations, the oldest first.
+          description: A page of citations, oldest first.
           headers: {Link: {$ref: "#/components/headers/Link"}}
           content: {application/json: {schema: {$ref: "#/components/schemas/ReadList"}}}
         "400": {$ref: "#/components/responses/Malformed"}
@@ -660,49 +708,54 @@ paths:
     get:
       operationId: findVisits
       tags: [Citations]
-      summary: Find the visit that a bill is for
+      summary: Find the visit that a bill refers to
       description: |
-        Returns the visits of these days with one of the providers, on this card and those joined with it. Of several,
-        only those count that have the `number`, then those of the first provider, then those that last through all the
-        days. Parties of the card can ask that write claims or read care. A service that reads no care asks those that
-        do, for its own callers. Each question is recorded like a citation. Callers of this organization need the scope
-        `cards:write`, and those of others `citations:read`.
+        Returns the visits (Encounters) in a date range that involve one of the given providers. The search covers this
+        card and its linked cards. If several visits match, the service prefers, in this order: visits that match
+        `number`, visits with the provider that comes first in the request, and visits that span the whole date range.
+
+        The caller's organization must be a party of the card, and must be allowed either to write claims or to read the
+        `medical` section. If this organization may not read that section, the service forwards its own callers'
+        requests to organizations that may. Each request is recorded in the audit log in the same way as a citation.
+        Callers from this organization need the scope `cards:write`, and callers from other organizations need
+        `citations:read`.
       security: [{token: ["cards:write"]}, {token: ["citations:read"]}]
       parameters:
         - name: from
           in: query
           required: true
-          description: The first day.
+          description: The first day of the date range.
           schema: {type: string, format: date}
           example: "2026-03-09"
         - name: to
           in: query
-          description: The last day, at most 366 days later. Without it, the first day.
+          description: |
+            The last day of the date range, at most 366 days after `from`. The default is the value of `from`.
           schema: {type: string, format: date}
         - name: zone
           in: query
-          description: The time zone of these days, for visits whose times are written in UTC.
+          description: The time zone of `from` and `to`. It applies to visits whose times are recorded in UTC.
           schema: {type: string, default: UTC}
           example: America/Chicago
         - name: provider
           in: query
           description: |
-            An identifier of a practitioner, an organization or a location that the visit names, as `system|value`. The
-            most specific comes first. This or `author` is required.
+            An identifier, as `system|value`, of a practitioner, organization or location that the visit refers to. List
+            the most specific provider first. Either `provider` or `author` is required.
           schema: {type: array, maxItems: 10, items: {type: string, pattern: '^[^|]+\|.+$'}}
           example: ["http://hl7.org/fhir/sid/us-npi|1234567893"]
         - name: author
           in: query
-          description: A member that wrote the visit. It counts like a last provider.
+          description: The id of a member that wrote the visit. It is matched like a provider with the lowest priority.
           schema: {type: string, pattern: '^[a-z][a-z0-9-]{1,62}$'}
         - name: number
           in: query
-          description: The value of an identifier of the visit, or its `reference`.
+          description: The value of one of the visit's identifiers, or the visit's `reference`.
           schema: {type: string}
         - $ref: "#/components/parameters/Purpose"
       responses:
         "200":
-          description: The visits that fit, the earliest first.
+          description: The matching visits, earliest first.
           content:
             application/json:
               schema:
@@ -715,8 +768,10 @@ paths:
                       type: object
                       required: [reference, start]
                       properties:
-                        reference: {type: string, description: How a claim names the visit at any organization.}
-                        start: {type: string, description: When the visit began.}
+                        reference:
+                          type: string
+                          description: The reference by which a claim identifies the visit at any organization.
+                        start: {type: string, description: The start time of the visit.}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -730,17 +785,18 @@ paths:
       tags: [Citations]
       summary: Cite the current version of an entry
       description: |
-        Returns single fields of an entry, with hashes that prove that the committed change has them. Claims need such
-        citations of the care that they bill. Organizations can get them that are parties of the card and either read
-        the entry's section or write claims. Each citation is recorded as a read.
+        Returns a *citation*: selected fields of an entry, with hashes that prove that a committed change contains those
+        fields. A claim must include citations of the care that it bills. To request a citation, an organization must be
+        a party of the card, and must be allowed either to read the entry's section or to write claims. Each citation is
+        recorded in the audit log.
       security: [{token: ["citations:read"]}]
       parameters:
         - name: reference
           in: query
           required: true
           description: |
-            The entry, as other entries of the card refer to it: `Type/id` or `urn:uuid:id`. The current version is
-            cited, also if the reference names another one.
+            The entry to cite, in the form in which other entries of the card refer to it: `Type/id` or `urn:uuid:id`.
+            The service cites the current version, even if the reference specifies another version.
           schema:
             type: string
             pattern: '^(urn:uuid:|[A-Z][A-Za-z]{1,63}/[A-Za-z0-9.-]{1,64}(/_history/[A-Za-z0-9.-]{1,64})?$)'
@@ -768,15 +824,15 @@ paths:
     get:
       operationId: citeChange
       tags: [Citations]
-      summary: Cite a certain version of an entry
+      summary: Cite a specific version of an entry
       description: |
-        Returns the same as `/v1/cards/{card}/citation`, but for the version of an entry that this change made, even if
-        there is a newer one.
+        Returns a citation of the version of an entry that this change wrote, even if a newer version exists. The
+        response has the same format as that of `/v1/cards/{card}/citation`.
       security: [{token: ["citations:read"]}]
       parameters:
         - name: entry
           in: query
-          description: Which entry of the change, as `Type/id` or by its place, from 0.
+          description: The entry to cite, given as `Type/id` or as its zero-based index in the change.
           schema: {type: string, default: "0"}
         - $ref: "#/components/parameters/Fields"
         - $ref: "#/components/parameters/Encounter"
@@ -801,15 +857,17 @@ paths:
       tags: [Proposals]
       summary: Read the report of a change
       description: |
-        Returns the state of a change: who approved and who refused it, who still has to answer, and in the end where it
-        is on the ledger, or why it is not. The request is recorded as a read.
+        Returns the state of a change, with the organizations that approved it, refused it or have yet to respond. A
+        final report gives the change's position on the ledger, or the reason why the change was not committed. The
+        request is recorded in the audit log.
       security: [{token: ["cards:read"]}]
       parameters:
         - $ref: "#/components/parameters/Prefer"
         - $ref: "#/components/parameters/Purpose"
       responses:
         "200":
-          description: The report. If `final` is false, the change is not decided yet; read the report again later.
+          description: |
+            The report of the change. If `final` is false, the state can still change, so read the report again later.
           content: {application/json: {schema: {$ref: "#/components/schemas/Report"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -821,22 +879,24 @@ paths:
       tags: [Proposals]
       summary: Withdraw a change
       description: |
-        Withdraws a change of this organization that not enough organizations have approved yet. If the change was
-        proposed again under a new id, that proposal is withdrawn, and `change` in the answer names it. The answer says
-        whether that came in time, so it takes a moment: up to ten seconds, or as long as `Prefer: wait=…` says. You can
-        repeat the request.
+        Withdraws a change that this organization submitted and that does not have enough approvals yet. If the change
+        was proposed again under a new id, the service withdraws the new proposal and returns its id in `change`.
+
+        The service waits to learn whether the withdrawal arrived in time. It waits for up to ten seconds, or for the
+        time given in `Prefer: wait=…`. The request is idempotent.
       security: [{token: ["cards:write"]}]
       responses:
         "200":
-          description: The change is withdrawn.
+          description: The change has been withdrawn.
           content: {application/json: {schema: {$ref: "#/components/schemas/Withdrawn"}}}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/NotFound"}
         "409":
           description: |
-            `already-approved`: enough organizations have approved the change. Correct its entries with another change.
-            `already-rejected`: it was rejected before it was withdrawn.
+            - `already-approved`: enough organizations have already approved the change. To correct its entries, submit
+              another change.
+            - `already-rejected`: the change was rejected before it could be withdrawn.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         default: {$ref: "#/components/responses/Problem"}
 
@@ -844,27 +904,33 @@ paths:
     get:
       operationId: trace
       tags: [Proposals]
-      summary: Find out what became of a message
+      summary: Trace changes by a business identifier or an id
       description: |
-        Returns the reports of all changes that a number or an id leads to, the newest first: when each was submitted,
-        who answered what and when, who sealed it, and when it was committed. It also finds what waits or was refused.
-        The notification service answers the same path with who was told.
+        Returns the reports of all changes that match a business identifier or an id, newest first. Each report shows
+        when the change was submitted, how and when each organization responded, which organizations sealed the change,
+        and when it was committed. The search includes pending and refused changes. To find out which organizations were
+        notified, request the same path from the notification service.
 
-        The request is recorded as a read of each card, and one that finds nothing as it was asked.
+        The audit log records a read of each card in the response. If the search finds nothing, the audit log records
+        the search term.
       security: [{token: ["cards:read"]}]
       parameters:
         - name: anything
           in: path
           required: true
           description: |
-            A business number of a claim or another entry, as `value` or `system|value`; the id of a FHIR resource, or
-            `Type/id`; or the id of a change or a transaction. Encode a slash as `%2F`.
+            The search term, which is one of the following. Encode a slash as `%2F`.
+
+            - A business identifier of a claim or another entry, as `value` or `system|value`.
+            - The id of a FHIR resource, alone or as `Type/id`.
+            - The id of a change or a transaction.
           schema: {type: string, minLength: 1, maxLength: 500}
           example: R-2026-117
         - $ref: "#/components/parameters/Purpose"
       responses:
         "200":
-          description: The reports. There are none if nothing that this organization may see is called so.
+          description: |
+            The matching reports. The list is empty if no data that this organization may see matches the search term.
           content: {application/json: {schema: {$ref: "#/components/schemas/Trace"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -877,13 +943,14 @@ paths:
       tags: [Proofs]
       summary: Read the consortium file
       description: |
-        Returns the consortium's document with the signatures of its members: who they are, their public keys, and who
-        must approve what. It is the file `consortium.json` that every member has and that `countersign verify` takes.
-        It is open to everybody. Compare it with that of another member.
+        Returns the consortium document with the members' signatures. The document lists the members, their public keys
+        and the approval policies. The response is the file `consortium.json`, which every member has and which
+        `countersign verify` takes as input. This operation requires no authentication. To check the file, compare it
+        with another member's copy.
       security: []
       responses:
         "200":
-          description: The file.
+          description: The consortium file.
           content: {application/json: {schema: {$ref: "#/components/schemas/Consortium"}}}
         default: {$ref: "#/components/responses/Problem"}
 
@@ -893,8 +960,9 @@ paths:
       tags: [Consortium]
       summary: List the amendments
       description: |
-        Returns what has changed since the consortium file, with the signatures that show it, and the forms that this
-        service can read. It is open to everybody.
+        Returns the amendments that have been adopted since the consortium file was signed, with their signatures. An
+        *amendment* is a new version of the consortium document. The response also lists, in `forms`, the protocol
+        features that this service supports. This operation requires no authentication.
       security: []
       responses:
         "200":
@@ -904,29 +972,31 @@ paths:
     post:
       operationId: signAmendment
       tags: [Consortium]
-      summary: Pass on signatures of an amendment
+      summary: Publish the signatures of an amendment
       description: |
-        Tells all members of an amendment and its signatures, and adds those that they have given. Once it counts, the
-        lanes enter it by themselves. You can repeat the request.
+        Publishes an amendment and its signatures to all members, and adds the signatures that other members have
+        already published. When the amendment has all the signatures that it needs, it takes effect on each lane
+        automatically. The request is idempotent.
       security: [{token: ["cards:write"]}]
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: "#/components/schemas/Amendment"}}}
       responses:
         "200":
-          description: Where the amendment stands.
+          description: The signing status of the amendment.
           content: {application/json: {schema: {$ref: "#/components/schemas/Ballot"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "409":
           description: |
-            `amendment-outdated`: it does not follow the version that holds now. Draft it again.
+            `amendment-outdated`: the amendment is not based on the current version of the consortium document. Draft
+            the amendment again.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "422":
           description: |
-            `amendment-flawed`: it says what no amendment may say; `detail` tells what.
-            `amendment-unsigned`: no member has signed it with the recovery key that it has now.
+            - `amendment-flawed`: the content of the amendment is invalid. The `detail` field explains why.
+            - `amendment-unsigned`: no member has signed the amendment with its current recovery key.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         default: {$ref: "#/components/responses/Problem"}
 
@@ -934,10 +1004,11 @@ paths:
     post:
       operationId: previewAmendment
       tags: [Consortium]
-      summary: Find the cards that an amendment would hinder
+      summary: Find the cards that an amendment would block
       description: |
-        Returns the cards on which a section could no longer be written and approved. The amendment needs no signature,
-        and nobody else is told of it. Each card in the answer is recorded as read.
+        Returns the cards on which a section could no longer be written and approved if the amendment took effect. The
+        amendment needs no signature, and the service does not send it to other members. The audit log records a read of
+        each card in the response.
       security: [{token: ["cards:read"]}]
       parameters: [$ref: "#/components/parameters/Purpose"]
       requestBody:
@@ -945,18 +1016,18 @@ paths:
         content: {application/json: {schema: {$ref: "#/components/schemas/Amendment"}}}
       responses:
         "200":
-          description: The cards, by section.
+          description: The affected cards, grouped by section.
           content: {application/json: {schema: {$ref: "#/components/schemas/AmendmentPreview"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "409":
           description: |
-            `amendment-outdated`: it does not follow the version that holds now. Draft it again.
+            `amendment-outdated`: the amendment is not based on the current version of the consortium document. Draft
+            the amendment again.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "422":
-          description: |
-            `amendment-flawed`: it says what no amendment may say; `detail` tells what.
+          description: "`amendment-flawed`: the content of the amendment is invalid. The `detail` field explains why."
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         default: {$ref: "#/components/responses/Problem"}
 
@@ -964,14 +1035,19 @@ paths:
     get:
       operationId: readStatus
       tags: [Consortium]
-      summary: See how the consortium is
+      summary: Read the status of the consortium
       description: |
-        Returns the members with the age of their keys, amendments that wait for signatures, the version of each lane,
-        who is silent, what waits for whom, and when this service's certificates end. It names no card.
+        Returns the following information, which contains no card ids:
+
+        - The members, the age of their keys, and whether they have stopped responding.
+        - The amendments that are waiting for signatures.
+        - The version of the consortium document that is in force on each lane.
+        - The number of pending changes, and the organizations that they are waiting for.
+        - The expiration times of this service's certificates.
       security: [{token: ["cards:read"]}]
       responses:
         "200":
-          description: The status.
+          description: The status of the consortium.
           content: {application/json: {schema: {$ref: "#/components/schemas/ConsortiumStatus"}}}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -981,14 +1057,16 @@ paths:
     get:
       operationId: listEpochDrafts
       tags: [Consortium]
-      summary: List the epochs that wait for seals
+      summary: List the epochs that are waiting for seals
       description: |
-        An *epoch* is the transaction with which a lane enters an amendment. Services seal it by themselves. If too many
-        seal keys are lost, `countersign consortium unlock` reads the drafts here, and seals them with a recovery key.
+        Returns the drafts of epochs that do not have enough seals (signatures) yet. An *epoch* is the transaction that
+        puts an amendment into effect on a lane. The members' services normally seal epochs automatically. If too many
+        seal keys have been lost, the command `countersign consortium unlock` reads the drafts from this endpoint and
+        seals them with a recovery key.
       security: [{token: ["cards:read"]}]
       responses:
         "200":
-          description: The version of each lane, and its draft if it has one.
+          description: The version of the consortium document on each lane, and the lane's epoch draft if there is one.
           content: {application/json: {schema: {$ref: "#/components/schemas/EpochDrafts"}}}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -998,25 +1076,26 @@ paths:
     post:
       operationId: sealEpoch
       tags: [Consortium]
-      summary: Pass on a seal of an epoch
+      summary: Submit a seal for an epoch
       description: |
-        Takes a seal that was made with this organization's recovery key. You can repeat the request.
+        Accepts a seal of an epoch draft that was created with this organization's recovery key, and forwards the seal
+        to the validators. The request is idempotent.
       security: [{token: ["cards:write"]}]
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: "#/components/schemas/RecoverySeal"}}}
       responses:
-        "204": {description: The validators are told.}
+        "204": {description: The seal has been sent to the validators.}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "409":
           description: |
-            `draft-outdated`: no such draft waits on the lane now. Read the drafts again.
+            `draft-outdated`: the seal does not match a draft that is currently pending on the lane. Read the drafts
+            again.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "422":
-          description: |
-            `seal-invalid`: the signature is not that of the recovery key.
+          description: "`seal-invalid`: the signature was not created with this organization's recovery key."
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         default: {$ref: "#/components/responses/Problem"}
 
@@ -1025,25 +1104,29 @@ paths:
     get:
       operationId: proveCard
       tags: [Proofs]
-      summary: Prove what a card has
+      summary: Get proof of a card's changes
       description: |
-        Returns the committed changes of the card with the whole transactions that hold them: headers, signatures,
-        approvals and seals. Together with the consortium file they prove what the entries say, who wrote and approved
-        them, and who sealed them. That the card has no other changes takes its whole lane to prove:
-        `/v1/cards/{card}/lane`.
+        Returns the committed changes of the card and the complete transactions that contain them, including headers,
+        signatures, approvals and seals. Together with the consortium file, this data proves the content of the entries
+        and which organizations wrote, approved and sealed them. To prove that the card has no other changes, you also
+        need the card's whole lane, from `/v1/cards/{card}/lane`.
 
-        A transaction also has the headers of changes of other cards, as every member sees them on the ledger: ids,
-        organizations and hashes, and never what an entry says. The request is recorded as a read.
+        A transaction also contains the headers of changes to other cards, which every member can see on the ledger.
+        Headers contain ids, organizations and hashes, but never the content of an entry. The request is recorded in the
+        audit log.
       security: [{token: ["cards:read"]}]
       parameters:
         - name: after
           in: query
-          description: Return only changes after this one. The address in `next` has it.
+          description: |
+            Returns only the changes that follow this change. The path in `next` sets this parameter for the next page.
           schema: {$ref: "#/components/schemas/ChangeId"}
         - $ref: "#/components/parameters/Purpose"
       responses:
         "200":
-          description: The changes, in the order of the ledger; if they are very long, the first of them.
+          description: |
+            The changes, in ledger order. A large result is split into pages, and `next` gives the path of the next
+            page.
           content: {application/json: {schema: {$ref: "#/components/schemas/Proof"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -1058,14 +1141,15 @@ paths:
     get:
       operationId: proveChange
       tags: [Proofs]
-      summary: Prove one change
+      summary: Get proof of one change
       description: |
-        Returns the same as `/v1/cards/{card}/proof` for one committed change. The request is recorded as a read.
+        Returns the proof of one committed change, in the same format as `/v1/cards/{card}/proof`. The request is
+        recorded in the audit log.
       security: [{token: ["cards:read"]}]
       parameters: [$ref: "#/components/parameters/Purpose"]
       responses:
         "200":
-          description: The change.
+          description: The proof of the change.
           content: {application/json: {schema: {$ref: "#/components/schemas/Proof"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -1080,19 +1164,22 @@ paths:
       tags: [Proofs]
       summary: Read the lane of a card
       description: |
-        Returns all transactions of the chain on which the ledger keeps this card and others, from the first one on. Only
-        they prove that no change of the card is missing. They hold ids, organizations and hashes, and never what an
-        entry says. The request is recorded as a read.
+        Returns all transactions of the card's lane, starting with the first. A *lane* is the chain of ledger
+        transactions that stores this card together with other cards. Only the complete lane proves that no change of
+        the card is missing. The transactions contain ids, organizations and hashes, but never the content of an entry.
+        The request is recorded in the audit log.
       security: [{token: ["cards:read"]}]
       parameters:
         - name: after
           in: query
-          description: Return only transactions after this one. The address in `next` has it.
+          description: |
+            Returns only the transactions that follow this transaction. The path in `next` sets this parameter for the
+            next page.
           schema: {type: string, pattern: '^[0-9a-f]{64}$'}
         - $ref: "#/components/parameters/Purpose"
       responses:
         "200":
-          description: The next transactions.
+          description: A page of transactions.
           content: {application/json: {schema: {$ref: "#/components/schemas/LanePart"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -1104,14 +1191,14 @@ paths:
     get:
       operationId: readCatalogue
       tags: [Catalogue]
-      summary: Read what codes mean
+      summary: Read the catalog of codes
       description: |
-        Returns a sentence in English for each code that reports have: of remarks, reasons for refusals, outcomes and
-        conditions.
+        Returns a one-sentence English explanation of each code that can appear in a report. The catalog covers remarks,
+        reasons for refusal, outcomes and violated conditions.
       security: [{token: ["cards:read"]}]
       responses:
         "200":
-          description: An object with the sentence of each code.
+          description: An object that maps each code to its explanation.
           content: {application/json: {schema: {$ref: "#/components/schemas/Catalogue"}}}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}

@@ -1,5 +1,5 @@
 Report:
-  description: The state of a change, and the answers of the other organizations.
+  description: The state of a change, with the approvals and refusals of the other organizations.
   type: object
   required:
     [change, card, section, author, state, final, policy, deadline, requires, approvals, refusals, awaiting, content]
@@ -10,14 +10,16 @@ Report:
     section: {$ref: "#/components/schemas/Section"}
     author: {$ref: "#/components/schemas/OrganizationId"}
     state: {$ref: "#/components/schemas/State"}
-    final: {type: boolean, description: "Whether the state can no longer change: it is committed, rejected or expired."}
+    final:
+      type: boolean
+      description: Whether the state is final, which is the case for `committed`, `rejected` and `expired`.
     policy:
-      description: Which organizations must approve the change.
+      description: The endorsement policy, which states the organizations that must approve the change.
       type: string
       example: any(role:medical)
-    deadline: {type: string, format: date-time, description: Until when organizations can approve it.}
+    deadline: {type: string, format: date-time, description: The time by which organizations must approve the change.}
     requires:
-      description: Changes that must be committed before this one.
+      description: The changes that must be committed before this change.
       type: array
       items: {$ref: "#/components/schemas/ChangeId"}
     approvals:
@@ -29,8 +31,8 @@ Report:
           organization: {$ref: "#/components/schemas/OrganizationId"}
           basis:
             description: |
-              What the organization checked: `content`, the whole change, or only its `header`, because it may not read
-              the section.
+              The part of the change that the organization checked. `content` means the whole change. `header` means
+              only the change's metadata, because the organization may not read the section.
             type: string
             enum: [content, header]
           remarks: {type: array, items: {$ref: "#/components/schemas/Finding"}}
@@ -47,29 +49,30 @@ Report:
     awaiting: {$ref: "#/components/schemas/Awaiting"}
     away:
       description: |
-        Why a request with `Prefer: wait` may have waited in vain: a sentence for each component that this service
-        cannot reach. Missing if there is none.
+        One sentence for each component that this service cannot reach. An unreachable component can explain why a
+        request with `Prefer: wait` returned before the state was final. The field is absent if all components are
+        reachable.
       type: array
       items: {type: string}
     receipt: {$ref: "#/components/schemas/Receipt"}
     sealedBy:
-      description: "Of a committed change: the organizations that signed the transaction."
+      description: For a committed change, the organizations that signed the transaction.
       type: array
       items: {$ref: "#/components/schemas/OrganizationId"}
     content:
       description: |
         Whether this organization can read the entries of the change:
 
-        - `open`: yes
-        - `closed`: no, it may not read the section
-        - `waiting`: not yet, since the key of the section has not arrived
-        - `damaged`: no, the content does not match its signed hash
-        - `unavailable`: no, the content has not arrived
-        - `erased`: no, its holders have erased it
+        - `open`: the entries are readable.
+        - `closed`: this organization may not read the section.
+        - `waiting`: the entries are not readable yet, because the section's key has not arrived.
+        - `damaged`: the content does not match its signed hash.
+        - `unavailable`: the content has not arrived.
+        - `erased`: the organizations that held the content have erased it.
       type: string
       enum: [open, closed, waiting, damaged, unavailable, erased]
     erasure:
-      description: Present if the change erases its section, or its card.
+      description: The details of an erasure. The field is present only if the change erases a section or a card.
       type: object
       required: [wholeCard, holders, keepUntil, receipts]
       properties:
@@ -77,15 +80,16 @@ Report:
         linked: {$ref: "#/components/schemas/LinkedErasures"}
         flags: {$ref: "#/components/schemas/ErasureFlags"}
         holders:
-          description: Who must agree, and then erases; the author is among them.
+          description: |
+            The organizations that must approve the erasure and then delete the content. The list includes the author.
           type: array
           items: {$ref: "#/components/schemas/OrganizationId"}
         keepUntil:
-          description: For each holder that refused, until when it must keep the contents.
+          description: For each holder that refused the erasure, the date until which it must retain the content.
           type: object
           additionalProperties: {type: string}
         receipts:
-          description: The signed word of each holder that has erased.
+          description: A signed statement from each holder that has deleted the content.
           type: array
           items:
             type: object
@@ -94,68 +98,73 @@ Report:
               organization: {$ref: "#/components/schemas/OrganizationId"}
               signature: {type: string}
     entries: {$ref: "#/components/schemas/ProposedEntries"}
-    withdrawn: {type: boolean, const: true, description: "Present if the author withdrew the change."}
+    withdrawn: {type: boolean, const: true, description: The field is present only if the author withdrew the change.}
     outcome: {$ref: "#/components/schemas/Outcome"}
     replacedBy:
-      description: The id under which the change was proposed again. Read the report of that one.
+      description: |
+        The id under which the change was proposed again. Follow the change by reading the report with that id.
       $ref: "#/components/schemas/ChangeId"
 StepAt:
-  description: When that was, in milliseconds since 1970-01-01 UTC. It is missing where this service does not know.
+  description: |
+    The time of this step, in milliseconds since 1970-01-01 UTC. The field is absent if this service does not know the
+    time.
   type: integer
 Trace:
   type: object
   required: [changes, complete]
   properties:
     changes:
-      description: At most 100 reports, the newest first.
+      description: Up to 100 reports, newest first.
       type: array
       items: {$ref: "#/components/schemas/Report"}
     complete:
       description: |
-        False if there may be more: there are more than 100, or so many changes wait or were refused that only the latest
-        were searched.
+        Whether the list contains all matching changes. The value is false if more than 100 changes match, or if there
+        are so many pending or refused changes that the service searched only the most recent ones.
       type: boolean
 Outcome:
-  description: Why the change was not committed.
+  description: The reason why the change was not committed.
   type: object
   required: [code, sentence]
   properties:
     code:
       description: |
-        - `refused`: too many organizations refused it. Correct what `refusals` names, and submit it again.
-        - `stale`: another change of the same version was committed first. Read the entry again, apply your change to
-          it, and submit it with the new version in `bases`.
-        - `expired`: not enough organizations approved it before its deadline. Submit it again, unless `replacedBy` is
-          there.
-        - `requirement-rejected`: a change that this one requires was rejected or expired.
-        - `consortium-changed`: an amendment came first. The change is proposed again: see `replacedBy`.
-        - `unsealable`: it breaks a condition that all organizations check.
-        - `withdrawn`: its author withdrew it.
+        - `refused`: too many organizations refused the change. Correct the defects listed in `refusals`, and submit the
+          change again.
+        - `stale`: another change that was based on the same version was committed first. Read the entry again, reapply
+          your change, and submit it with the new version in `bases`.
+        - `expired`: the change did not receive enough approvals before its deadline. Submit it again, unless the report
+          has `replacedBy`.
+        - `requirement-rejected`: a change that this change requires was rejected or has expired.
+        - `consortium-changed`: an amendment took effect before the change was committed. The service proposes the
+          change again under the id in `replacedBy`.
+        - `unsealable`: the change violates a protocol condition that all organizations check.
+        - `withdrawn`: the author withdrew the change.
       type: string
-    sentence: {type: string, description: What the code means.}
+    sentence: {type: string, description: An explanation of the code.}
     refusing:
-      description: "With `refused` and `withdrawn`: the organizations that refused it, or its author."
+      description: For `refused`, the organizations that refused the change. For `withdrawn`, the author of the change.
       type: array
       items: {$ref: "#/components/schemas/OrganizationId"}
     winner:
-      description: "With `stale`: the change that was committed first."
+      description: For `stale`, the conflicting change that was committed first.
       $ref: "#/components/schemas/ChangeId"
     requirement:
-      description: "With `requirement-rejected`: that change."
+      description: For `requirement-rejected`, the required change that was rejected or has expired.
       $ref: "#/components/schemas/ChangeId"
-    condition: {type: string, description: "With `unsealable`: the condition that it breaks."}
-    why: {type: string, description: "With `unsealable`: what is wrong."}
+    condition: {type: string, description: "For `unsealable`, the condition that the change violates."}
+    why: {type: string, description: "For `unsealable`, an explanation of the violation."}
 History:
   allOf: [$ref: "#/components/schemas/CardHead"]
   type: object
   required: [changes, proposals]
   properties:
     changes:
-      description: The committed changes, in the order of the ledger.
+      description: The committed changes, in ledger order.
       type: array
       items: {$ref: "#/components/schemas/CommittedChange"}
     proposals:
-      description: The changes that are not committed, or never will be.
+      description: The changes that are not committed yet or never will be.
       type: array
       items:
         type: object
@@ -167,7 +176,9 @@ History:
           author: {$ref: "#/components/schemas/OrganizationId"}
           state: {$ref: "#/components/schemas/State"}
 CommittedChange:
-  description: The report of a committed change with its entries. Answers that came after the commit are left out.
+  description: |
+    The report of a committed change, with its entries. Approvals and refusals that arrived after the commit are
+    omitted.
   allOf: [$ref: "#/components/schemas/Report"]
   type: object
   required: [sealedBy, entries]
@@ -175,8 +186,8 @@ CommittedChange:
     entries: {$ref: "#/components/schemas/ProposedEntries"}
 ProposedEntries:
   description: |
-    The entries as the change has them; empty if this organization cannot read them. The report of a single committed
-    change leaves them out: they are on the card.
+    The entries that the change contains. The list is empty if this organization cannot read them. When you request the
+    report of a single committed change, the entries are omitted, because you can read them from the card.
   type: array
   items:
     type: object
@@ -191,7 +202,7 @@ ProposalList:
   required: [proposals]
   properties:
     proposals:
-      description: The reports of the changes, with their entries, in the order in which they came.
+      description: The reports of the changes, with their entries, in order of arrival.
       type: array
       items: {$ref: "#/components/schemas/Report"}
 ReadList:
@@ -204,60 +215,70 @@ ReadList:
         type: object
         required: [at, organization, subject, what, number, hash]
         properties:
-          at: {type: integer, description: "When, in milliseconds since 1970-01-01 UTC."}
+          at: {type: integer, description: "The time of the read, in milliseconds since 1970-01-01 UTC."}
           organization:
             description: The reader's organization.
             $ref: "#/components/schemas/OrganizationId"
-          subject: {type: string, description: "The reader: the `sub` of the token."}
+          subject: {type: string, description: "The reader, identified by the `sub` claim of the token."}
           what:
-            description: What was read, such as `card` or `history`, or `citation` followed by the id of the change, and by `for`
-              and the visit that is billed, if the caller named it.
+            description: |
+              The kind of data that was read, such as `card` or `history`. For a citation, the value is `citation`
+              followed by the id of the change. If the caller named the billed visit, the word `for` and that visit
+              follow.
             type: string
           reason: {type: string, description: "The `X-Purpose-Of-Use` or `reason` of the request."}
           card:
-            description: "In a list of all cards: whose card it is."
+            description: The card that was read. The field is present in lists that cover all cards.
             $ref: "#/components/schemas/CardId"
-          number: {type: integer, description: The number of the row in the record of all cards.}
-          hash: {type: string, description: "SHA-256 of this row and the hash before it, so that later changes show."}
+          number:
+            type: integer
+            description: The sequence number of the entry in the audit log, which covers all cards.
+          hash:
+            type: string
+            description: |
+              The SHA-256 hash of this audit log entry and the previous entry's hash. The hash chain reveals later
+              modifications.
 NamelessReads:
   type: object
   required: [organization, reads, earlier]
   properties:
     organization:
-      description: At whose service the card was read.
+      description: The organization at whose service the card was read.
       $ref: "#/components/schemas/OrganizationId"
     reads:
-      description: The latest first. It is empty only if nobody read the card there.
+      description: |
+        The audit log entries, newest first. The list is empty only if nobody has read the card at that organization.
       type: array
       items:
         type: object
         required: [at, organization, roles]
         properties:
-          at: {type: integer, description: "When, in milliseconds since 1970-01-01 UTC."}
+          at: {type: integer, description: "The time of the read, in milliseconds since 1970-01-01 UTC."}
           organization:
             description: The reader's organization.
             $ref: "#/components/schemas/OrganizationId"
           roles:
-            description: What that organization does in the consortium, such as `medical`.
+            description: The roles of the reader's organization in the consortium, such as `medical`.
             type: array
             items: {type: string}
           purpose:
             description: |
-              What the reader read for: a code of HL7's PurposeOfUse, or `other` if the reader used other words, which
-              only the organization itself can see. It is missing if no purpose was given.
+              The purpose of the read, as an HL7 PurposeOfUse code. The value is `other` if the reader gave free text,
+              which only the organization that keeps the audit log can see. The field is absent if the reader gave no
+              purpose.
             type: string
-    earlier: {type: integer, description: How many reads there are before these.}
+    earlier: {type: integer, description: The number of audit log entries that are older than those on this page.}
 Citation:
   description: |
-    Single fields of an entry, with a proof that a committed change has them. Put it unchanged into `citations` of the
-    change with the claim.
+    Selected fields of an entry, with a Merkle proof that a committed change contains them. Copy the citation unmodified
+    into the `citations` of the change that contains the claim.
   type: object
   required: [change, leaves, opened]
   additionalProperties: false
   properties:
     change: {$ref: "#/components/schemas/ChangeId"}
     leaves:
-      description: How many fields the entries of the change have together, 7 for each entry.
+      description: The total number of fields (Merkle leaves) in the cited change. Each entry has 7 fields.
       type: integer
       minimum: 7
       maximum: 70000
@@ -271,22 +292,27 @@ Citation:
         required: [entry, field, random, value, path]
         additionalProperties: false
         properties:
-          entry: {type: integer, minimum: 0, maximum: 10000, description: The entry's place in the change.}
+          entry:
+            type: integer
+            minimum: 0
+            maximum: 10000
+            description: The zero-based index of the entry in the change.
           field: {type: string, enum: [content, type, id, code, period, encounter, patient]}
           random:
-            description: 32 random bytes that are hashed with the value, in base64url without padding.
+            description: "The salt: 32 random bytes that are hashed with the value, in base64url without padding."
             type: string
             pattern: '^[\w-]{42}[AEIMQUYcgkosw048]$'
           value:
-            description: The field's text in UTF-8, in base64url without padding.
+            description: The UTF-8 bytes of the field's value, in base64url without padding.
             type: string
             pattern: '^([\w-]{4})*([\w-][AQgw]|[\w-]{2}[AEIMQUYcgkosw048])?$'
           path:
-            description: The hashes that lead from this field to the hash that the author signed.
+            description: |
+              The Merkle path, which consists of the hashes that link this field to the hash that the author signed.
             type: array
             items: {type: string, pattern: '^[0-9a-f]{64}$'}
 Proof:
-  description: Committed changes of a card, and the transactions that hold them.
+  description: Committed changes of a card, with the transactions that contain them.
   type: object
   required: [card, changes, transactions]
   properties:
@@ -298,12 +324,13 @@ Proof:
         required: [change, transaction, leaves]
         properties:
           change: {$ref: "#/components/schemas/ChangeId"}
-          transaction: {type: string, description: Id of the transaction that holds it.}
+          transaction: {type: string, description: The id of the transaction that contains the change.}
           leaves:
             description: |
-              What the change says: pairs of 32 random bytes and a value, in base64url without padding, for each entry
-              its content, type, id, code, period, encounter and patient. Their Merkle root (RFC 6962) is in the
-              `commitment` of the change's header. Empty if this organization cannot read the change.
+              The content of the change, as Merkle leaves. Each leaf is a pair of 32 random bytes and a value, both in
+              base64url without padding. Each entry has seven leaves: content, type, id, code, period, encounter and
+              patient. The `commitment` in the change's header covers the Merkle root (RFC 6962) of the leaves. The list
+              is empty if this organization cannot read the change.
             type: array
             items:
               type: array
@@ -311,11 +338,12 @@ Proof:
               maxItems: 2
               items: {type: string, pattern: '^[\w-]*$'}
     transactions: {$ref: "#/components/schemas/Transactions"}
-    next: {type: string, description: Path of the next part. It is missing in the last one.}
+    next: {type: string, description: The path of the next page. It is absent on the last page.}
 Transactions:
   description: |
-    Whole transactions as BigchainDB has them. `metadata.changes` has header, signature, approvals and refusals of each
-    change; the SHA-256 of the header's statement is the id of the change.
+    Complete transactions, as BigchainDB stores them. The field `metadata.changes` contains the header, signature,
+    approvals and refusals of each change. The id of a change is the SHA-256 hash of its header's statement (the bytes
+    that the author signed).
   type: array
   items: {type: object, additionalProperties: true}
 LanePart:
@@ -324,14 +352,14 @@ LanePart:
   properties:
     card: {$ref: "#/components/schemas/CardId"}
     transactions: {$ref: "#/components/schemas/Transactions"}
-    next: {type: string, description: Path of the next part. It is missing if there was nothing in this one.}
+    next: {type: string, description: The path of the next page. It is absent if this page is empty.}
 Consortium:
   description: The consortium file.
   type: object
   required: [document, signatures, lanes, annexSignatures]
   properties:
     document:
-      description: What the members agreed and signed.
+      description: The consortium document that the members agreed on and signed.
       type: object
       required: [organizations, sections, seal]
       additionalProperties: true
@@ -346,14 +374,16 @@ Consortium:
               name: {type: string}
               roles: {type: array, items: {type: string}}
               keys:
-                description: Public keys in base64url, each for one use.
+                description: The organization's public keys in base64url, by purpose.
                 type: object
                 additionalProperties: {type: string}
         sections:
-          description: Who writes and reads each section, by role, and who must approve changes of it.
+          description: |
+            For each section, the roles that may write and read it, and the organizations that must approve changes to
+            it.
           type: object
           additionalProperties: true
-        seal: {type: string, description: Who must sign a transaction.}
+        seal: {type: string, description: The policy that states which organizations must sign a transaction.}
     signatures: {$ref: "#/components/schemas/MemberSignatures"}
     lanes:
       description: The id of the first transaction of each lane.
@@ -365,31 +395,31 @@ Consortium:
       additionalProperties: true
     annexSignatures: {$ref: "#/components/schemas/MemberSignatures"}
 MemberSignatures:
-  description: Pairs of an organization and its signature.
+  description: A list of pairs, each consisting of an organization's id and its signature.
   type: array
   items: {type: array, items: {type: string}}
 Catalogue:
-  description: Codes and their sentences.
+  description: A map from each code to its one-sentence explanation.
   type: object
   additionalProperties: {type: string}
 MendableProblem:
-  description: A problem, with what you need to correct the request.
+  description: An error response with additional fields that help you correct the request.
   allOf: [$ref: "#/components/schemas/Problem"]
   type: object
   properties:
     current:
-      description: "With `base-missing`: the versions to name in `bases`."
+      description: For `base-missing`, the current versions that you must specify in `bases`.
       type: array
       items:
         type: object
         required: [entry, version, author]
         properties:
-          entry: {type: string, description: "`Type/id`."}
+          entry: {type: string, description: "The entry, as `Type/id`."}
           version: {$ref: "#/components/schemas/ChangeId"}
           author: {$ref: "#/components/schemas/OrganizationId"}
-    reference: {type: string, description: "With `citation-missing`: the claim's reference to the care."}
+    reference: {type: string, description: "For `citation-missing`, the claim's reference to the billed care."}
 LinkedErasures:
-  description: The other cards of the same person, if there are any, and whether an erasure covers them.
+  description: The other cards of the same person, if there are any, with the erasure state of each card.
   type: array
   items:
     type: object
@@ -398,10 +428,11 @@ LinkedErasures:
       card: {$ref: "#/components/schemas/CardId"}
       state: {type: string, enum: [proposed, erased, nothing-to-erase, not-erased]}
       change: {$ref: "#/components/schemas/ChangeId"}
-      detail: {type: string, description: Why this organization could not propose the erasure.}
+      detail: {type: string, description: The reason why this organization could not propose the erasure of the card.}
 ErasureFlags:
   description: |
-    Present if the person may have further cards, which the erasure does not cover: `linked-card-unavailable`,
-    `link-unconfirmed`, `link-contradictory` or `possibly-same-person`.
+    Warnings that the person may have further cards that the erasure does not cover. The field is absent if there are no
+    warnings. The codes are `linked-card-unavailable`, `link-unconfirmed`, `link-contradictory` and
+    `possibly-same-person`.
   type: array
   items: {type: string}

@@ -2,12 +2,12 @@ State:
   description: |
     The state of a change:
 
-    - `submitted`: signed by this organization, and on its way to the others
-    - `pending`: waiting for the answers of other organizations
-    - `endorsed`: approved by enough organizations, and not on the ledger yet
-    - `committed`: on the ledger, and part of the card
-    - `rejected`: never part of the card; the report's `outcome` says why
-    - `expired`: not approved by enough organizations before its deadline
+    - `submitted`: this organization has signed the change and is sending it to the other organizations.
+    - `pending`: the change is waiting for other organizations to approve or refuse it.
+    - `endorsed`: enough organizations have approved the change, but it is not on the ledger yet.
+    - `committed`: the change is on the ledger and is part of the card.
+    - `rejected`: the change will never be part of the card. The report's `outcome` gives the reason.
+    - `expired`: the change did not receive enough approvals before its deadline.
   type: string
   enum: [submitted, pending, endorsed, committed, rejected, expired]
 
@@ -19,15 +19,16 @@ Opening:
   properties:
     parties:
       description: |
-        The organizations that share the card, this one included. The default is all members of the consortium; or,
-        where that has partners, the author, its partners, and the members that the Patient names.
+        The organizations that share the card, including this organization. The default is all members of the
+        consortium. In a consortium that defines partners, the default is the author, the author's partners, and the
+        members that the Patient refers to.
       type: [array, "null"]
       items: {$ref: "#/components/schemas/OrganizationId"}
   example:
     reason: registered
     entries: [{resource: {resourceType: Patient, id: "4711", birthDate: "1980-02-03"}}]
 Change:
-  description: A change of an existing card.
+  description: A change to an existing card.
   allOf: [$ref: "#/components/schemas/Submission"]
   unevaluatedProperties: false
   example:
@@ -44,50 +45,53 @@ Submission:
   properties:
     reason:
       description: |
-        Why the change is made, in at most 2,000 characters. Only organizations that read the section can see it.
+        The reason for the change, in at most 2,000 characters. Only organizations that may read the section can see it.
       type: [string, "null"]
     entries:
-      description: Resources of one section, each in its whole new version.
+      description: |
+        The resources to write, which must all belong to one section. Send the complete new version of each resource.
       type: array
       minItems: 1
       maxItems: 250
       items: {$ref: "#/components/schemas/NewEntry"}
     bases:
       description: |
-        The versions that you have read and correct: for each entry its `Type/id`, and the `version` that the card has,
-        or null if the card had no such entry. You need it for entries whose current version another organization wrote.
-        With it, a change is never committed over a version that you have not seen.
+        The versions on which your change is based. Map each entry's `Type/id` to the `version` that you read from the
+        card, or to null if the card had no such entry. A base is required for each entry whose current version was
+        written by another organization. It ensures that your change never overwrites a version that you have not seen.
       type: [object, "null"]
       additionalProperties: {type: [string, "null"], pattern: '^[0-9a-f]{64}$'}
       examples: [{AllergyIntolerance/1: 6b86b273ff34fce19d6b804eff5a3f5747ada4eaa22f1d49c01e52ddb7875b4b}]
     repeat:
       description: |
-        Whether the change is proposed again, under a new id, when its deadline passes. The default is true without
-        `deadlineSeconds`, and false with it.
+        Whether the service proposes the change again, under a new id, if the deadline passes. The default is true if
+        `deadlineSeconds` is omitted, and false otherwise.
       type: [boolean, "null"]
     deadlineSeconds:
       description: |
-        How long other organizations have to approve the change, up to 30 days. The default is one day.
+        The number of seconds that other organizations have to approve the change. The default is one day, and the
+        maximum is 30 days.
       type: [integer, "null"]
       minimum: 1
       maximum: 2592000
     requires:
       description: |
-        Ids of changes of the same card that must be committed before this one. Those with entries that this one refers
-        to or cites are added by the service.
+        The ids of changes to the same card that must be committed before this change. The service automatically adds
+        the changes whose entries this change refers to or cites.
       type: [array, "null"]
       items: {$ref: "#/components/schemas/ChangeId"}
     facts:
       description: |
-        Leave it out: the service adds the facts that follow from the entries, such as `billed|Encounter/1` for a claim.
-        Only one change can be committed on the same version of a fact, so that nothing is billed or paid twice. Other
-        organizations refuse a change with facts that do not follow from its entries.
+        Omit this field, because the service derives the facts from the entries. A *fact* is a business event that only
+        one change may record, such as `billed|Encounter/1` for a claim. Only one change can be committed on top of a
+        given version of a fact, which prevents duplicate billing and payment. Other organizations refuse a change whose
+        facts do not follow from its entries.
       type: [array, "null"]
       items: {type: string}
     citations:
       description: |
-        For claims: citations of the care that they bill. The service fetches missing ones from the other organizations
-        if its settings have their addresses (`auth.outbound.services`).
+        For a change that contains claims, the citations of the billed care. The service fetches missing citations from
+        the other organizations if their addresses are configured in `auth.outbound.services`.
       type: [array, "null"]
       items: {$ref: "#/components/schemas/Citation"}
 NewEntry:
@@ -103,7 +107,7 @@ NewEntry:
       additionalProperties: false
       properties:
         body:
-          description: The resource's JSON in base64, for clients that cannot put it into the request unchanged.
+          description: The resource's JSON in base64, for clients that cannot embed the JSON in the request unchanged.
           type: string
           contentEncoding: base64
           pattern: '^([A-Za-z0-9+/]{4})+([A-Za-z0-9+/]{2,3}=*)?$'
@@ -115,12 +119,13 @@ Resource:
   properties:
     resourceType: {type: string, minLength: 1}
     id:
-      description: The id that your system gave it, a string of up to 64 letters, digits, `-` and `.`.
+      description: |
+        The id that your system assigned to the resource, as a string of up to 64 letters, digits, `-` and `.`.
       type: [string, number, boolean]
       pattern: '^[A-Za-z0-9.-]{1,64}$'
   example: {resourceType: Patient, id: 2f1e6c7a-0d0a-4b53-9a49-6f0f7f2e5d11, birthDate: "1980-02-03"}
 
-# Answers.
+# Responses.
 Submitted:
   type: object
   required: [change, card, state, proposal]
@@ -130,9 +135,9 @@ Submitted:
     state: {type: string, const: submitted}
     linked: {$ref: "#/components/schemas/LinkedErasures"}
     flags: {$ref: "#/components/schemas/ErasureFlags"}
-    proposal: {type: string, description: Path of the change's report.}
+    proposal: {type: string, description: The path of the change's report.}
     linkedChanges:
-      description: The changes that extend this one to the linked cards of the same person.
+      description: The additional changes that apply this change to the linked cards of the same person.
       type: array
       items:
         type: object
@@ -155,16 +160,17 @@ Withdrawn:
   properties:
     change: {$ref: "#/components/schemas/ChangeId"}
     withdrawn: {type: boolean, const: true}
-    proposal: {type: string, description: Path of the change's report.}
+    proposal: {type: string, description: The path of the change's report.}
 CardList:
   type: object
   required: [cards]
   properties:
-    cards: {type: array, items: {$ref: "#/components/schemas/CardId"}, description: Ids of cards.}
+    cards: {type: array, items: {$ref: "#/components/schemas/CardId"}, description: The ids of the cards.}
     flags:
       description: |
-        Why a card may be missing from the list: the codes that a card has, too. With `identifier` or `patient`, the
-        person may be on the `card` of a change whose content is missing here.
+        The reasons why a card may be missing from the list. The codes are the same as in the `flags` of a card. In a
+        search by `identifier` or `patient`, a flag's `card` may belong to the patient, but this service lacks the
+        content of the change that would show it.
       $ref: "#/components/schemas/Flags"
 Card:
   allOf: [$ref: "#/components/schemas/CardHead"]
@@ -186,65 +192,71 @@ CardHead:
   properties:
     card: {$ref: "#/components/schemas/CardId"}
     organization:
-      description: The organization whose service answers.
+      description: The organization whose service returned this response.
       $ref: "#/components/schemas/OrganizationId"
     parties:
       description: The organizations that share the card.
       type: array
       items: {$ref: "#/components/schemas/OrganizationId"}
     readers:
-      description: The organizations that are no parties, and read the card now by the patient's consent.
+      description: The organizations that are not parties, but may currently read the card with the patient's consent.
       type: array
       items: {$ref: "#/components/schemas/OrganizationId"}
     joined:
-      description: The cards of the same person, this one included. Read them as one.
+      description: The linked cards of the same person, including this card. Read them together as one record.
       type: array
       items: {$ref: "#/components/schemas/CardId"}
     flags: {$ref: "#/components/schemas/Flags"}
 Flags:
   description: |
-    What is wrong with this answer. Tell the operator of the service; usually there is nothing.
+    Warnings that the response may be incomplete or needs attention. The list is normally empty. Report flags to the
+    operator of the service.
 
-    - `content-unavailable`, `content-waiting`, `content-damaged`: a committed change whose content, or its key, is
-      missing or wrong here, so that its entries are not shown.
-    - `view-behind`: the event log or the ledger has been away since the service started, so the newest entries may be
-      missing.
-    - `attachment-missing`: the file of a large inline attachment is not available here, so its `data` is missing.
-    - `history-not-shared`: the card was handed to this organization without what was written before.
-    - `no-longer-party`: the card was handed on, or this organization has left the consortium. Newer entries are
-      not here.
-    - `reader-only`: this organization reads the card by the patient's consent, and cannot write it.
-    - `no-longer-reader`: that consent has ended. Newer entries are not here.
-    - `erased`: what was written in `section` before `change` is erased.
+    - `content-unavailable`, `content-waiting`, `content-damaged`: the content or key of a committed change is missing
+      or corrupt at this service, so the entries of that change are not shown.
+    - `view-behind`: the event log (Kafka) or the ledger has been unavailable since the service started, so the newest
+      entries may be missing.
+    - `attachment-missing`: the file of a large inline attachment is not available at this service, so the attachment's
+      `data` is missing.
+    - `history-not-shared`: the card was handed over to this organization without its earlier content.
+    - `no-longer-party`: the card was handed over to other parties, or this organization has left the consortium. This
+      service does not have newer entries.
+    - `reader-only`: this organization may read the card with the patient's consent, but cannot write to it.
+    - `no-longer-reader`: the consent that let this organization read the card has ended. This service does not have
+      newer entries.
+    - `erased`: the content that was written to `section` before `change` has been erased.
     - `linked-card-unavailable`: the person has a linked card that this organization cannot read.
-    - `link-unconfirmed`: a link to a card with contradictory Patients is waiting for a confirmation.
-    - `link-contradictory`: cards with contradictory Patients were linked by an earlier release, and are read as one.
+    - `link-unconfirmed`: a link between cards whose Patients contradict each other is waiting for confirmation.
+    - `link-contradictory`: an earlier release linked cards whose Patients contradict each other, and those cards are
+      read as one record.
     - `possibly-same-person`: another card may belong to the same person.
-    - Other codes: a change that failed verification. It does not count, and is not shown.
+    - Any other code: a change failed verification, so the service ignores the change and does not show it.
   type: array
   items:
     type: object
     required: [code]
     properties:
       code: {type: string}
-      message: {type: string, description: An explanation for people. Only the flags about other cards have one.}
+      message: {type: string, description: A human-readable explanation. Only flags that concern other cards have one.}
       change: {$ref: "#/components/schemas/ChangeId"}
       card: {$ref: "#/components/schemas/CardId"}
       section: {type: string}
-      transaction: {type: string, description: Id of the transaction on the ledger.}
+      transaction: {type: string, description: The id of the transaction on the ledger.}
 CardSection:
   type: object
   required: [readable, entries, unconfirmed]
   properties:
-    readable: {type: boolean, description: Whether this organization may read the section. Else both lists are empty.}
+    readable:
+      type: boolean
+      description: Whether this organization may read the section. If it may not, `entries` and `unconfirmed` are empty.
     entries:
-      description: Entries of committed changes.
+      description: The entries of committed changes.
       type: array
       items: {$ref: "#/components/schemas/Entry"}
     unconfirmed:
       description: |
-        New entries and new versions that are not committed yet. Do not take them for agreed: other organizations can
-        still refuse them.
+        New entries and new versions that are not committed yet. Treat them as provisional, because other organizations
+        can still refuse them.
       type: array
       items: {$ref: "#/components/schemas/UnconfirmedEntry"}
 Entry:
@@ -252,35 +264,41 @@ Entry:
   type: object
   required: [type, id, version, resource]
   properties:
-    type: {type: string, description: "The `resourceType`."}
+    type: {type: string, description: The resource's `resourceType`.}
     id: {type: string, description: "The resource's `id`."}
     version:
-      description: The id of the change that made this version. Send it in `bases` to correct the entry.
+      description: The id of the change that wrote this version. To correct the entry, send this id in `bases`.
       $ref: "#/components/schemas/ChangeId"
     at: {$ref: "#/components/schemas/At"}
     author:
       description: The organization that wrote this version.
       $ref: "#/components/schemas/OrganizationId"
     receipt: {$ref: "#/components/schemas/Receipt"}
-    replacedBy: {type: string, description: "Of a claim: the one that took its place.", example: Claim/17-corrected}
-    effect: {type: string, enum: [enforced, recorded-not-enforced], description: "Of a Consent: whether it has effect now."}
+    replacedBy:
+      type: string
+      description: For a claim that was replaced, a reference to the claim that replaced it.
+      example: Claim/17-corrected
+    effect:
+      type: string
+      enum: [enforced, recorded-not-enforced]
+      description: For a Consent, whether it is currently enforced.
     readers:
-      description: "Of a Consent that is enforced: whom it lets read the card."
+      description: For an enforced Consent, the organizations that it allows to read the card.
       type: array
       items: {$ref: "#/components/schemas/OrganizationId"}
     remarks: {type: array, items: {$ref: "#/components/schemas/Remark"}}
     resource: {$ref: "#/components/schemas/Resource"}
 UnconfirmedEntry:
   description: |
-    An entry of a change that is not committed: it waits for other organizations, or it expired and no newer version
-    has taken its place.
+    An entry of a change that is not committed. Either the change is waiting for other organizations, or it has expired
+    and no newer version has replaced the entry.
   type: object
   required: [type, id, version, author, state, awaiting, deadline, remarks, resource]
   properties:
-    type: {type: string, description: "The `resourceType`."}
+    type: {type: string, description: The resource's `resourceType`.}
     id: {type: string, description: "The resource's `id`."}
     version:
-      description: The id of the change, under which its report is.
+      description: The id of the change. Use it to read the change's report.
       $ref: "#/components/schemas/ChangeId"
     at: {$ref: "#/components/schemas/At"}
     author:
@@ -288,42 +306,52 @@ UnconfirmedEntry:
       $ref: "#/components/schemas/OrganizationId"
     state: {$ref: "#/components/schemas/State"}
     awaiting: {$ref: "#/components/schemas/Awaiting"}
-    deadline: {type: string, format: date-time, description: Until when other organizations can approve it.}
+    deadline:
+      type: string
+      format: date-time
+      description: The time by which other organizations must approve the change.
     remarks: {type: array, items: {$ref: "#/components/schemas/Remark"}}
     resource: {$ref: "#/components/schemas/Resource"}
 At:
   description: |
-    When the organizations got the change, in milliseconds since 1970-01-01 UTC. It is missing while a change is on its
-    way, and where an organization has it from the ledger alone. If a change had to be sent again, their times can differ.
+    The time at which the organizations received the change, in milliseconds since 1970-01-01 UTC. The field is absent
+    while the change is still being sent, and if this organization obtained the change only from the ledger. If a change
+    had to be sent again, organizations can report different times.
   type: integer
 Awaiting:
-  description: The organizations that have not answered and whose approval can still decide the change.
+  description: The organizations that have not responded yet and whose approval could still decide the change.
   type: array
   items: {$ref: "#/components/schemas/OrganizationId"}
 Receipt:
-  description: Where the change is on the ledger.
+  description: The position of a committed change on the ledger.
   type: object
   required: [transaction, lane, seq, height]
   properties:
-    transaction: {type: string, description: Id of the transaction.}
-    lane: {type: integer, description: "The number of the card's lane, one of several chains of transactions."}
-    seq: {type: integer, description: The place of the transaction in its lane.}
-    height: {type: integer, description: The height of the block that has the transaction.}
+    transaction: {type: string, description: The id of the transaction.}
+    lane:
+      type: integer
+      description: The number of the card's lane. A lane is one of the ledger's chains of transactions.
+    seq: {type: integer, description: The sequence number of the transaction in its lane.}
+    height: {type: integer, description: The height of the block that contains the transaction.}
     at: {$ref: "#/components/schemas/StepAt"}
 Finding:
-  description: What an organization's automatic check found.
+  description: A defect that an organization's automatic review detected.
   type: object
   required: [code, pointer, sentence]
   properties:
     code: {type: string, example: ends-before-it-begins}
     pointer:
       description: |
-        JSON pointer to the place: in a report into the change, such as `/entries/0/period`, and beside an entry into
-        its resource. It is empty if the finding is about the whole.
+        A JSON pointer to the location of the defect. In a report, the pointer is relative to the change, as in
+        `/entries/0/period`. In an entry's remarks, it is relative to the entry's resource. The pointer is empty if the
+        finding concerns the whole change or resource.
       type: string
-    sentence: {type: string, description: "What the code means; empty for codes of another organization's own rules."}
+    sentence:
+      type: string
+      description: An explanation of the code. It is empty for codes from another organization's custom rules.
 Remark:
-  description: Something that an organization noted about the entry although it approved the change.
+  description: |
+    A finding about the entry that an organization attached to its approval. A remark does not block the change.
   allOf: [$ref: "#/components/schemas/Finding"]
   type: object
   required: [organization]
@@ -333,7 +361,7 @@ PossibleDuplicates:
   type: object
   required: [pairs]
   properties:
-    next: {type: string, description: The value of `after` for the next page. The last page has none.}
+    next: {type: string, description: The value of `after` for the next page. It is absent on the last page.}
     pairs:
       type: array
       items:
@@ -351,7 +379,7 @@ PossibleDuplicates:
           score: {type: number, minimum: 0, maximum: 1, description: The match score of the two Patients.}
           reasons: {type: array, items: {type: string}}
           patients:
-            description: A FHIR Patient of each card, in the order of `cards`.
+            description: One FHIR Patient from each card, in the order of `cards`.
             type: array
             items: {type: object, additionalProperties: true}
-          linkedBy: {type: array, items: {type: string}, description: The organizations that stated the link.}
+          linkedBy: {type: array, items: {type: string}, description: The organizations that created the link.}

@@ -1,13 +1,14 @@
-# The schemas under #/components/schemas are those of the OpenAPI document: EventDocuments adds them.
+# EventDocuments copies the schemas under #/components/schemas from the OpenAPI document.
 asyncapi: 3.0.0
 info:
   title: Countersign events
   version: "1"
   license: {name: Apache-2.0}
   description: |
-    What happens to changes of patients' cards, by server-sent events, websocket and webhook. All three carry the same
-    CloudEvents, at least once and in order within a card. `/openapi.json` has filters, cursors, errors, and the routes
-    that make a webhook's subscription.
+    Notifications about changes to cards (patient records), delivered as server-sent events, over a WebSocket or by
+    webhook. All three channels carry the same CloudEvents. Delivery is at least once, and the events of each card
+    arrive in order. See `/openapi.json` for filters, cursors, errors and the operations that manage webhook
+    subscriptions.
 defaultContentType: application/json
 servers:
   https:
@@ -28,7 +29,9 @@ servers:
 channels:
   events:
     address: /v1/events
-    description: Server-sent events. The `id` of each is its cursor; the payloads are their `data`.
+    description: |
+      A stream of server-sent events. The `id` of each event is its cursor, and the message payloads describe the
+      event's `data`.
     servers: [$ref: "#/servers/https"]
     messages:
       notification:
@@ -43,12 +46,12 @@ channels:
             missing: {$ref: "#/components/schemas/Missing"}
       cursor:
         name: cursor
-        summary: Only a newer cursor, in streams that a ticket opened.
+        summary: Advances the cursor without a notification. Only streams opened with a ticket receive this event.
         payload: {type: object, maxProperties: 0}
 
   stream:
     address: /v1/stream
-    description: A websocket with up to 32 subscriptions.
+    description: A WebSocket connection with up to 32 subscriptions.
     servers: [$ref: "#/servers/wss"]
     messages:
       subscribe:
@@ -61,7 +64,8 @@ channels:
             filter: {$ref: "#/components/schemas/Filter"}
             cursor: {type: string, default: now}
             window:
-              description: At most so many notifications are sent after the last that you acknowledged.
+              description: |
+                The maximum number of notifications that the service sends beyond the last one that you acknowledged.
               type: integer
               minimum: 1
               maximum: 10000
@@ -90,7 +94,7 @@ channels:
             cursor: {type: string}
             event: {$ref: "#/components/schemas/Notification"}
       status:
-        summary: Where a subscription is, or what became of your message.
+        summary: Reports the status of a subscription, or the result of a message that you sent.
         payload:
           type: object
           required: [type]
@@ -99,15 +103,20 @@ channels:
             subscription: {type: string}
             cursor: {type: string}
             sequence: {type: string}
-            caughtUp: {type: boolean, description: "With `heartbeat`: you have everything from before you subscribed."}
+            caughtUp:
+              type: boolean
+              description: For `heartbeat`, whether you have received all notifications from before you subscribed.
             missing: {$ref: "#/components/schemas/Missing"}
-            problem: {type: object, description: "With `refused`: why, with `code` and `detail`."}
+            problem:
+              type: object
+              description: For `refused`, the reason for the rejection, with `code` and `detail`.
 
   webhook:
     address: null
     description: |
-      The URL of a subscription, by Standard Webhooks 1.0.0. Verify the body's bytes as they came, and answer with 2xx
-      within 15 seconds. 410 disables the subscription; anything else is tried again.
+      The URL of a webhook subscription. Deliveries follow Standard Webhooks 1.0.0. Verify the signature against the raw
+      bytes of the request body, and respond with a 2xx status within 15 seconds. A 410 response disables the
+      subscription. After any other result, the service retries the delivery.
     servers: [$ref: "#/servers/endpoint"]
     messages:
       delivery:
@@ -148,8 +157,13 @@ components:
         type: object
         required: [webhook-id, webhook-timestamp, webhook-signature]
         properties:
-          webhook-id: {type: string, description: "The event's `id`, the same in every attempt."}
-          webhook-timestamp: {type: string, pattern: '^[0-9]+$', description: "Of this attempt, in seconds since 1970."}
+          webhook-id: {type: string, description: "The event's `id`, which is the same in every attempt."}
+          webhook-timestamp:
+            type: string
+            pattern: '^[0-9]+$'
+            description: The time of this delivery attempt, in seconds since 1970-01-01 UTC.
           webhook-signature:
-            description: "Signatures with blanks between them: `v1,` HMAC-SHA256 and `v1a,` Ed25519, in base64."
+            description: |
+              A space-separated list of base64 signatures. The prefix `v1,` marks an HMAC-SHA256 signature, and the
+              prefix `v1a,` marks an Ed25519 signature.
             type: string

@@ -3,100 +3,110 @@ securitySchemes:
     type: apiKey
     in: query
     name: ticket
-    description: A ticket from `/v1/tickets`. It opens one stream, within 30 seconds.
+    description: A ticket from `/v1/tickets`. It opens one stream and expires after 30 seconds.
 
 parameters:
   Types:
     name: types
     in: query
-    description: Only notifications of these types, separated by commas. The default is all.
+    description: A comma-separated list of the notification types to receive. The default is all types.
     style: form
     explode: false
     schema: {type: array, minItems: 1, maxItems: 1000, items: {$ref: "#/components/schemas/Step"}}
   Sections:
     name: sections
     in: query
-    description: Only changes of these sections, separated by commas.
+    description: A comma-separated list of sections. You receive only notifications about changes to these sections.
     style: form
     explode: false
     schema: {type: array, minItems: 1, maxItems: 1000, items: {$ref: "#/components/schemas/Section"}}
   Organizations:
     name: organizations
     in: query
-    description: Only changes that these organizations made, and their answers to other changes, separated by commas.
+    description: |
+      A comma-separated list of organization ids. You receive only notifications about the changes that these
+      organizations submitted, and about their approvals and refusals of other changes.
     style: form
     explode: false
     schema: {type: array, minItems: 1, maxItems: 1000, items: {$ref: "#/components/schemas/OrganizationId"}}
   Cards:
     name: cards
     in: query
-    description: Only changes of these cards, up to 1,000, separated by commas.
+    description: |
+      A comma-separated list of up to 1,000 card ids. You receive only notifications about changes to these cards.
     style: form
     explode: false
     schema: {type: array, minItems: 1, maxItems: 1000, items: {$ref: "#/components/schemas/CardId"}}
   Own:
     name: own
     in: query
-    description: "`true`: only changes that your own organization made. Any other value has no effect."
+    description: |
+      If the value is `true`, you receive only notifications about changes that your organization submitted. Any other
+      value has no effect.
     schema: {type: string, default: "false"}
   Cursor:
     name: cursor
     in: query
     description: |
-      Where the stream begins: a cursor that you received, `now`, `recent` (about 5,000 notifications ago), `start` (the
-      oldest available), or a time in UTC, such as `2026-05-03T10:14:00Z`.
+      The position at which the stream starts. The value is a cursor that you received, `now`, `recent` (about 5,000
+      notifications ago), `start` (the oldest available notification), or a UTC time such as `2026-05-03T10:14:00Z`.
     schema: {type: string, default: now}
   SubscriptionId:
     name: id
     in: path
     required: true
-    description: The id of a subscription of your organization.
+    description: The id of one of your organization's subscriptions.
     schema: {type: string}
   Purpose:
     name: X-Purpose-Of-Use
     in: header
     description: |
-      Why you subscribe: a code of HL7's PurposeOfUse, such as `TREAT`, or any other text. It is recorded with the
-      subscription.
+      The reason for subscribing, as an HL7 PurposeOfUse code such as `TREAT`, or as free text. The audit log records
+      the value with the subscription.
     schema: {type: string, maxLength: 200}
 
 responses:
   Unsatisfiable:
     description: |
-      - `filter-unsatisfiable`: nothing can match the filter, for example because an organization is not a member.
-        `violations` names the value.
-      - `cursor-invalid`: the cursor is not from this service, or was issued to another organization. Begin with `now`
-        or `start`.
+      - `filter-unsatisfiable`: no notification can match the filter, for example because it names an organization that
+        is not a member. The `violations` field identifies the value.
+      - `cursor-invalid`: the cursor was not issued by this service, or was issued to another organization. Use `now` or
+        `start` instead.
       - `malformed`: the request line or a header is malformed.
     content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
   Problem:
     description: |
-      Mistakes in the request:
+      For the following errors, correct the request:
 
-      - `method-not-allowed` (405): the header `Allow` has the methods of this path.
-      - `too-large` (413, 414, 431): the request is too long. Filter by fewer cards.
+      - `method-not-allowed` (405): the `Allow` header lists the methods that this path supports.
+      - `too-large` (413, 414, 431): the request is too large. List fewer cards in the filter.
 
-      Send the same request again, after `Retry-After` if that is there:
+      For the following errors, retry the same request. If the response has a `Retry-After` header, wait that long
+      first.
 
-      - `too-slow` (408), `timeout` (504): the request, or the answer to it, took too long.
-      - `unavailable` (503): the event log cannot be reached, or too many streams are open.
-      - `internal` (500): a fault of the service. Its log file has the cause under `traceId`.
+      - `too-slow` (408): the service did not receive the complete request in time.
+      - `timeout` (504): the service took too long to respond.
+      - `unavailable` (503): the event log (Kafka) is unreachable, or too many streams are open.
+      - `internal` (500): the service had an internal error. To find the cause, search the service's log for the
+        `traceId`.
     headers: {Retry-After: {$ref: "#/components/headers/Retry-After"}}
     content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
   WebhookProblem:
     description: |
-      - `malformed` (400): `detail` and `violations` say what is wrong.
-      - `filter-unsatisfiable`, `cursor-invalid` (400), `cursor-expired` (410): as for a stream.
-      - `not-found` (404): your organization has no such subscription.
-      - `limit-reached` (409): `detail` names the limit.
-      - `too-large` (413), `unsupported-media-type` (415): send at most 128 KiB of `application/json`.
-      - `address-refused`, `host-unknown` (422): no webhook can go to this URL.
-      - `idempotency-mismatch` (422): this `Idempotency-Key` was used for a different request.
-      - `webhooks-off` (501): `detail` says what the operator has to do.
-      - `unavailable` (503), `timeout` (504), `internal` (500): send the same request again.
+      - `malformed` (400): the request is invalid. The `detail` and `violations` fields describe the error.
+      - `filter-unsatisfiable`, `cursor-invalid` (400), `cursor-expired` (410): these codes have the same meaning as for
+        `/v1/events`.
+      - `not-found` (404): your organization has no subscription with this id.
+      - `limit-reached` (409): the request would exceed the limit that is named in `detail`.
+      - `too-large` (413), `unsupported-media-type` (415): the body must be `application/json` and at most 128 KiB.
+      - `address-refused`, `host-unknown` (422): the URL is not allowed as a webhook endpoint, or its host name cannot
+        be resolved.
+      - `idempotency-mismatch` (422): this `Idempotency-Key` was already used for a different request.
+      - `webhooks-off` (501): webhooks are not enabled. The `detail` field explains what the operator must do.
+      - `unavailable` (503), `timeout` (504), `internal` (500): retry the same request.
     content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
   Accepted:
-    description: It is stored, and is carried out in a moment.
+    description: The request has been stored and will be processed shortly.
     content:
       application/json:
         schema:

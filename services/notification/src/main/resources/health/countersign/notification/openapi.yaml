@@ -4,36 +4,50 @@ info:
   version: "1"
   license: {name: Apache-2.0, identifier: Apache-2.0}
   description: |
-    Tells you what happens to changes of patients' cards as it happens: submitted, approved, committed and so on. You
-    get notifications about changes that your organization wrote, may read or has to approve. They have codes, ids and
-    signatures, but no patient data: read that at your organization's service.
+    This service notifies you in real time when a change to a *card* (one patient's record) is submitted, approved or
+    committed, or reaches another step. You receive notifications about the changes that your organization wrote, may
+    read or must approve. Notifications contain codes, ids and signatures, but no patient data. Read the patient data
+    from your own organization's service.
 
     **Authentication.** Send a bearer token of an organization that is a member of the consortium. A browser's
-    `EventSource` and `WebSocket` cannot send headers: get a ticket, and put it into the address.
+    `EventSource` and `WebSocket` cannot send headers, so a browser client requests a ticket from `/v1/tickets` and adds
+    it to the URL.
 
-    **Cursors.** Each notification comes with a cursor. Keep the last one. If the connection breaks, connect again with
-    it, to any replica of the service, and the stream continues where it ended. A notification can then come twice, with
-    the same `id`, but none is missing.
+    **Cursors.** Each notification comes with a cursor, which marks your position in the stream. Store the latest
+    cursor. If the connection breaks, reconnect to any replica of the service with that cursor, and the stream resumes
+    from that position. After a reconnection, you may receive a notification twice, with the same `id`, but no
+    notification is skipped.
 
-    **Errors** are `application/problem+json` (RFC 9457). The meaning of a `code` never changes. If `retryable` is true,
-    send the same request again.
+    **Errors.** Error responses have the media type `application/problem+json` (RFC 9457). The meaning of a `code` never
+    changes. If `retryable` is true, you can send the same request again.
 servers: [{url: /, description: This service}]
 tags:
   - {name: Streams, description: Notifications about changes.}
-  - {name: Webhooks, description: "The same notifications, posted to your endpoint. `/asyncapi.json` describes them."}
-  - {name: Consortium, description: "Its members, their policies, and the meaning of codes."}
+  - name: Webhooks
+    description: Delivery of notifications to your own HTTP endpoint. `/asyncapi.json` describes the messages.
+  - {name: Consortium, description: "The consortium's members and policies, and explanations of codes."}
 
 webhooks:
   delivery:
     post:
       operationId: receiveEvent
       tags: [Webhooks]
-      summary: What your endpoint gets
-      description: Verify the body's bytes as they came, with a library of Standard Webhooks.
+      summary: Receive an event at your endpoint
+      description: |
+        The service posts each event to your endpoint with this request. Use a Standard Webhooks library to verify the
+        signature against the raw bytes of the request body.
       parameters:
         - {name: webhook-id, in: header, required: true, description: The event's `id`., schema: {type: string}}
-        - {name: webhook-timestamp, in: header, required: true, description: Of this attempt., schema: {type: string}}
-        - {name: webhook-signature, in: header, required: true, description: "`v1` and `v1a`.", schema: {type: string}}
+        - name: webhook-timestamp
+          in: header
+          required: true
+          description: The time of this delivery attempt, in seconds since 1970-01-01 UTC.
+          schema: {type: string}
+        - name: webhook-signature
+          in: header
+          required: true
+          description: The `v1` (HMAC-SHA256) and `v1a` (Ed25519) signatures, separated by spaces.
+          schema: {type: string}
       requestBody:
         required: true
         content:
@@ -41,25 +55,29 @@ webhooks:
             schema:
               oneOf: [$ref: "#/components/schemas/Notification", $ref: "#/components/schemas/Announcement"]
       responses:
-        "2XX": {description: It is delivered.}
-        "410": {description: The subscription is disabled.}
-        default: {description: "It is tried again, not before `Retry-After`. Redirects are not followed."}
+        "2XX": {description: The service marks the event as delivered.}
+        "410": {description: The service disables the subscription.}
+        default:
+          description: |
+            The service retries the delivery, but not before the time given in `Retry-After`. It does not follow
+            redirects.
 
 paths:
   /v1/events:
     get:
       operationId: listenToEvents
       tags: [Streams]
-      summary: Listen with server-sent events
+      summary: Receive notifications as server-sent events
       description: |
-        Opens a stream that does not end by itself. Its events are:
+        Opens a stream of server-sent events that stays open indefinitely. The stream has the following event types:
 
-        - `notification`: the data is a notification
-        - `gap`: notifications are missing, because the event log no longer has their records; `missing` in the data
-          names the topic, lane and offsets. Read the cards at your organization's service.
-        - `cursor`: only a newer cursor, without data for you
+        - `notification`: the event's data is a notification.
+        - `gap`: some notifications are missing, because the event log (Kafka) no longer retains their records. The
+          `missing` field in the data gives the topic, lane (partition) and offsets. To catch up, read the cards from
+          your organization's service.
+        - `cursor`: the event only advances your cursor and carries no notification.
 
-        The `id` of each event is its cursor. `EventSource` sends the last one by itself when it reconnects.
+        The `id` of each event is its cursor. `EventSource` automatically sends the last `id` when it reconnects.
       security: [{token: ["cards:read"]}, {ticket: []}]
       parameters:
         - $ref: "#/components/parameters/Types"
@@ -70,20 +88,21 @@ paths:
         - $ref: "#/components/parameters/Cursor"
         - name: Last-Event-ID
           in: header
-          description: The `id` of the last event that you received. It is used instead of `cursor`.
+          description: The `id` of the last event that you received. It takes precedence over `cursor`.
           schema: {type: string}
         - $ref: "#/components/parameters/Purpose"
       responses:
         "200":
-          description: The stream. The schema is that of the data of `notification`, which is JSON on one line.
+          description: |
+            The event stream. The schema describes the data of a `notification` event, which is a single line of JSON.
           content: {text/event-stream: {schema: {$ref: "#/components/schemas/Notification"}}}
         "400": {$ref: "#/components/responses/Unsatisfiable"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "410":
           description: |
-            `cursor-expired`: the notifications after this cursor have been deleted. Read the cards at your
-            organization's service, and continue from the oldest cursor, which `detail` has.
+            `cursor-expired`: the notifications that follow this cursor have been deleted. Read the cards from your
+            organization's service, and resume from the oldest available cursor, which is given in `detail`.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         default: {$ref: "#/components/responses/Problem"}
 
@@ -91,38 +110,41 @@ paths:
     get:
       operationId: openSocket
       tags: [Streams]
-      summary: Listen with a websocket
+      summary: Receive notifications over a WebSocket
       description: |
-        Opens a websocket with up to 32 subscriptions, each with its own filter. With a filter or a cursor in the
-        address, the first subscription, `default`, begins at once. All messages are JSON objects.
+        Opens a WebSocket connection that supports up to 32 subscriptions, each with its own filter. If the URL contains
+        a filter or a cursor, a first subscription with the id `default` starts immediately. All messages are JSON
+        objects.
 
-        You send:
+        The client can send the following messages:
 
         - `{"type": "subscribe", "id": "a", "filter": {"types": ["committed"], "own": true}, "cursor": "…", "window":
-          1000}`: begins a subscription. Only `type` is required; without `id` it is `default`. The fields of `filter`
-          are those of the query, with lists instead of commas. With `window` (1 to 10,000), the service sends at most
-          that many notifications after the last one that you acknowledged.
-        - `{"type": "ack", "id": "a", "cursor": "…"}`: acknowledges all notifications up to this cursor.
-        - `{"type": "unsubscribe", "id": "a"}`: ends a subscription.
+          1000}` starts a subscription. Only `type` is required, and `id` defaults to `default`. The `filter` has the
+          same fields as the query parameters, but uses JSON arrays instead of comma-separated lists. The `window` (1 to
+          10,000) is the maximum number of notifications that the service sends beyond the last one that you
+          acknowledged.
+        - `{"type": "ack", "id": "a", "cursor": "…"}` acknowledges all notifications up to this cursor.
+        - `{"type": "unsubscribe", "id": "a"}` ends a subscription.
 
-        The service sends messages with a `type`, the id of the `subscription` and its `cursor`:
+        Messages from the service contain a `type`, the id of the `subscription`, and the subscription's `cursor`. The
+        message types are:
 
-        - `event`: a notification, under `event`
-        - `gap`: notifications are missing; `missing` is the same as at `/v1/events`
-        - `heartbeat`: sent regularly, so that you notice a broken connection. One with `"caughtUp": true` says that you
-          have received everything that happened before you subscribed.
-        - `subscribed`, `unsubscribed`: the answers to your messages
-        - `refused`: your message had no effect; `problem` says why. It has a `cursor` only if yours is too old: the
-          oldest one.
-        - `closing`: you are too slow, and the connection is about to be closed
+        - `event`: the message contains a notification in its `event` field.
+        - `gap`: some notifications are missing. The `missing` field has the same format as in `/v1/events`.
+        - `heartbeat`: the service sends this message regularly so that you can detect a broken connection. A heartbeat
+          with `"caughtUp": true` means that you have received all notifications from before you subscribed.
+        - `subscribed`, `unsubscribed`: the service confirms your `subscribe` or `unsubscribe` message.
+        - `refused`: the service rejected your message, and `problem` gives the reason. The message has a `cursor` only
+          if your cursor has expired, in which case it is the oldest available cursor.
+        - `closing`: the service is about to close the connection, because you are consuming notifications too slowly.
 
-        The service closes the websocket with one of these codes:
+        The service closes the WebSocket with one of the following codes:
 
-        - 1001: the service stops, or the event log is unavailable. Connect again with your last cursor.
-        - 1013: you are too slow. Connect again with your last cursor.
-        - 4401: there is no valid token or ticket, or the session is too old. Connect again with a new one.
+        - 1001: the service is shutting down, or the event log is unavailable. Reconnect with your last cursor.
+        - 1013: you are consuming notifications too slowly. Reconnect with your last cursor.
+        - 4401: there is no valid token or ticket, or the session has expired. Reconnect with a new token or ticket.
         - 4403: your organization is not a member of the consortium, or the token lacks the scope `cards:read`.
-        - 4410: the notifications after your cursor have been deleted.
+        - 4410: the notifications that follow your cursor have been deleted.
       security: [{token: ["cards:read"]}, {ticket: []}]
       parameters:
         - $ref: "#/components/parameters/Types"
@@ -133,7 +155,7 @@ paths:
         - $ref: "#/components/parameters/Cursor"
         - $ref: "#/components/parameters/Purpose"
       responses:
-        "101": {description: The connection is now a websocket.}
+        "101": {description: The connection has been upgraded to a WebSocket.}
         "400": {$ref: "#/components/responses/Malformed"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
@@ -142,11 +164,11 @@ paths:
     post:
       operationId: issueTicket
       tags: [Streams]
-      summary: Get a ticket that opens a stream
+      summary: Get a ticket for opening a stream
       description: |
-        Returns a ticket for browsers, which cannot send a token when they open a stream. Put it into the address, as
-        `?ticket=`. It opens one stream, within 30 seconds. The stream is recorded with the `X-Purpose-Of-Use` of this
-        request.
+        Returns a single-use ticket for browsers, which cannot send a token when they open a stream. Add the ticket to
+        the stream's URL as `?ticket=`. It opens one stream and expires after 30 seconds. The audit log records the
+        stream with the `X-Purpose-Of-Use` header of this request.
       security: [{token: ["cards:read"]}]
       parameters: [$ref: "#/components/parameters/Purpose"]
       responses:
@@ -162,12 +184,14 @@ paths:
     get:
       operationId: trace
       tags: [Streams]
-      summary: Find out who was told of a change
+      summary: Find out which organizations were notified of a change
       description: |
-        Returns the notifications about a change, or about all changes of a transaction, and the organizations that
-        received each. It looks at the latest notifications only, 50,000 unless this service is set up otherwise. Your
-        organization's service answers the same path for changes of any age, and also finds them by business numbers and
-        by ids of FHIR. The request is recorded as a read.
+        Returns the notifications about one change, or about all changes in a transaction, and lists the organizations
+        that received each notification. The service searches only the most recent notifications (50,000 by default).
+        The request is recorded in the audit log.
+
+        To trace a change of any age, request the same path from your organization's service. That service also finds
+        changes by business identifier and by FHIR resource id.
       security: [{token: ["cards:read"]}]
       parameters:
         - name: anything
@@ -178,7 +202,7 @@ paths:
         - $ref: "#/components/parameters/Purpose"
       responses:
         "200":
-          description: The notifications.
+          description: The matching notifications and their recipients.
           content: {application/json: {schema: {$ref: "#/components/schemas/Trace"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -191,8 +215,8 @@ paths:
       tags: [Streams]
       summary: List who subscribed to a card
       description: |
-        Returns all subscriptions of people and programs of your organization that cover the card, the oldest first.
-        This request is recorded, too.
+        Returns the audit log entries of all subscriptions that cover the card and that your organization's users and
+        applications opened, oldest first. This request is also recorded in the audit log.
       security: [{token: ["cards:read"]}]
       parameters:
         - name: card
@@ -202,12 +226,14 @@ paths:
           schema: {$ref: "#/components/schemas/CardId"}
         - name: after
           in: query
-          description: Return only rows after the one with this `number`. The address in `Link` has it.
+          description: |
+            Returns only the audit log entries that follow the entry with this `number`. The path in the `Link` header
+            sets this parameter for the next page.
           schema: {type: string, pattern: '^[0-9]{1,18}$'}
         - $ref: "#/components/parameters/Purpose"
       responses:
         "200":
-          description: A page of at most 1,000 rows.
+          description: A page of up to 1,000 audit log entries.
           headers: {Link: {$ref: "#/components/headers/Link"}}
           content: {application/json: {schema: {$ref: "#/components/schemas/ReadList"}}}
         "400": {$ref: "#/components/responses/Malformed"}
@@ -219,15 +245,18 @@ paths:
     post:
       operationId: createSubscription
       tags: [Webhooks]
-      summary: Subscribe an endpoint
+      summary: Create a webhook subscription
       description: |
-        Notifications are posted to the URL from then on, signed as Standard Webhooks has it. Without `secret`, one is
-        made. Keep it: no other answer shows it. The subscription is recorded as a read.
+        Creates a subscription that posts notifications to your URL, signed according to the Standard Webhooks
+        specification. If you omit `secret`, the service generates one. Store the secret, because you cannot read it
+        back later. The subscription is recorded in the audit log.
       security: [{token: ["cards:read", "subscriptions:write"]}]
       parameters:
         - name: Idempotency-Key
           in: header
-          description: With the same key and body, a request gets the subscription that it made, while that exists.
+          description: |
+            A repeated request with the same key and body returns the subscription that the first request created, for
+            as long as that subscription exists.
           schema: {type: string, pattern: '^[!-~]{1,255}$'}
         - $ref: "#/components/parameters/Purpose"
       requestBody:
@@ -236,7 +265,7 @@ paths:
       responses:
         "201":
           description: The subscription, with its secret.
-          headers: {Location: {description: Its path., schema: {type: string}}}
+          headers: {Location: {description: The path of the subscription., schema: {type: string}}}
           content: {application/json: {schema: {$ref: "#/components/schemas/CreatedSubscription"}}}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -245,8 +274,7 @@ paths:
       operationId: listSubscriptions
       tags: [Webhooks]
       summary: List your organization's subscriptions
-      description: |
-        Returns all of them, whoever made them.
+      description: Returns all webhook subscriptions of your organization, regardless of which user created them.
       security: [{token: ["cards:read", "subscriptions:write"]}]
       responses:
         "200":
@@ -262,8 +290,7 @@ paths:
       operationId: readSubscription
       tags: [Webhooks]
       summary: Read a subscription
-      description: |
-        Returns whether it is active, and how many deliveries wait.
+      description: Returns the subscription, including its status and the number of pending deliveries.
       security: [{token: ["cards:read", "subscriptions:write"]}]
       responses:
         "200":
@@ -276,11 +303,10 @@ paths:
       operationId: deleteSubscription
       tags: [Webhooks]
       summary: Delete a subscription
-      description: |
-        Its pending deliveries and its log are deleted with it.
+      description: Deletes the subscription together with its pending deliveries and its delivery log.
       security: [{token: ["cards:read", "subscriptions:write"]}]
       responses:
-        "204": {description: It is deleted.}
+        "204": {description: The subscription has been deleted.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/WebhookProblem"}
@@ -290,9 +316,10 @@ paths:
     put:
       operationId: moveSubscription
       tags: [Webhooks]
-      summary: Change its URLs
+      summary: Change the URLs of a subscription
       description: |
-        Pending deliveries go to the new URL. Resume the subscription to have those that failed tried at once.
+        Replaces the URLs of the subscription. Pending deliveries are sent to the new URL. To retry failed deliveries
+        immediately, resume the subscription.
       security: [{token: ["cards:read", "subscriptions:write"]}]
       requestBody:
         required: true
@@ -310,17 +337,17 @@ paths:
     post:
       operationId: rotateSecret
       tags: [Webhooks]
-      summary: Replace its secret and key
+      summary: Rotate the secret and signing key of a subscription
       description: |
-        For 24 hours, deliveries are signed with the old ones, too: with the last four at most. Without `secret`, one
-        is made.
+        Replaces the subscription's secret and signing key. For 24 hours, the service also signs deliveries with the
+        previous secrets and keys, up to the four most recent. If you omit `secret`, the service generates one.
       security: [{token: ["cards:read", "subscriptions:write"]}]
       requestBody:
         required: false
         content: {application/json: {schema: {$ref: "#/components/schemas/NewSecret"}}}
       responses:
         "201":
-          description: The new ones.
+          description: The new secret and public key.
           content: {application/json: {schema: {$ref: "#/components/schemas/Keys"}}}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -331,22 +358,23 @@ paths:
     get:
       operationId: listDeliveries
       tags: [Webhooks]
-      summary: Read its delivery log
-      description: |
-        Returns all pending deliveries and the last 1,000 that have ended, the newest first.
+      summary: Read the delivery log of a subscription
+      description: Returns all pending deliveries and the last 1,000 deliveries that have ended, newest first.
       security: [{token: ["cards:read", "subscriptions:write"]}]
       parameters:
         - name: state
           in: query
-          description: Return only those that are pending, or only those that are not.
+          description: Selects `all` deliveries, only `pending` deliveries, or only deliveries that have `ended`.
           schema: {type: string, enum: [all, pending, ended], default: all}
         - name: before
           in: query
-          description: Return only those with a smaller `number`. The address in `Link` has it.
+          description: |
+            Returns only the deliveries whose `number` is less than this value. The path in the `Link` header sets this
+            parameter for the next page.
           schema: {type: string, pattern: '^[0-9]{1,18}$'}
       responses:
         "200":
-          description: A page of at most 100.
+          description: A page of up to 100 deliveries.
           headers: {Link: {$ref: "#/components/headers/Link"}}
           content: {application/json: {schema: {$ref: "#/components/schemas/DeliveryList"}}}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -360,8 +388,8 @@ paths:
       tags: [Webhooks]
       summary: Send a test event
       description: |
-        Posts one event `health.countersign.test.v1`, also while the subscription is disabled. It is tried once; the
-        delivery log has the answer.
+        Posts one event of the type `health.countersign.test.v1` to the endpoint, even if the subscription is disabled.
+        The service makes a single attempt and records the result in the delivery log.
       security: [{token: ["cards:read", "subscriptions:write"]}]
       responses:
         "202": {$ref: "#/components/responses/Accepted"}
@@ -374,10 +402,10 @@ paths:
     post:
       operationId: resumeSubscription
       tags: [Webhooks]
-      summary: Resume it
+      summary: Resume a subscription
       description: |
-        A disabled subscription goes on where it was. Deliveries that have failed are tried at once, and have all their
-        retries again.
+        Resumes a disabled subscription from the position at which it stopped. The service retries failed deliveries
+        immediately and restarts their retry schedules.
       security: [{token: ["cards:read", "subscriptions:write"]}]
       responses:
         "202": {$ref: "#/components/responses/Accepted"}
@@ -390,10 +418,11 @@ paths:
     post:
       operationId: replayNotifications
       tags: [Webhooks]
-      summary: Send the notifications of a time again
+      summary: Replay the notifications of a time range
       description: |
-        They match the filter, and come between the new ones: with their own `id`, a new `sequence`, and `replayid`.
-        Steps of changes that were submitted more than an hour before `from` may be left out.
+        Resends the notifications in a time range that match the subscription's filter. Replayed notifications are
+        interleaved with new ones. Each keeps its original `id`, and has a new `sequence` and a `replayid`. The replay
+        may omit notifications about changes that were submitted more than an hour before `from`.
       security: [{token: ["cards:read", "subscriptions:write"]}]
       requestBody:
         required: true
@@ -410,13 +439,14 @@ paths:
       tags: [Consortium]
       summary: Read the consortium's members and policies
       description: |
-        Returns the members of the consortium, who may read, write and approve each section, and a sentence for each
-        code that notifications can have. All that is of the version in force. It also says who has left, and which
-        amendments wait for whose signature.
+        Returns the members of the consortium, the organizations that may read, write and approve each section, and an
+        explanation of each code that can appear in a notification. This information reflects the version of the
+        consortium document that is in force. The response also lists former members, and pending amendments with their
+        missing signatures.
       security: [{token: []}]
       responses:
         "200":
-          description: The consortium.
+          description: The consortium's members and policies.
           content: {application/json: {schema: {$ref: "#/components/schemas/Consortium"}}}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}

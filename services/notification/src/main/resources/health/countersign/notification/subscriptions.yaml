@@ -1,46 +1,55 @@
 Filter:
-  description: What you want to hear of. A notification must match one value of each field that you give.
+  description: |
+    Selects the notifications that you receive. A notification must match at least one value in every field that you
+    specify.
   type: object
   properties:
     types: {type: array, minItems: 1, maxItems: 1000, items: {$ref: "#/components/schemas/Step"}}
     sections: {type: array, minItems: 1, maxItems: 1000, items: {$ref: "#/components/schemas/Section"}}
     organizations:
-      description: Authors of changes, and organizations that answer them.
+      description: |
+        Selects the changes that these organizations submitted, and their approvals and refusals of other changes.
       type: array
       minItems: 1
       maxItems: 1000
       items: {$ref: "#/components/schemas/OrganizationId"}
     cards: {type: array, minItems: 1, maxItems: 1000, items: {$ref: "#/components/schemas/CardId"}}
-    own: {type: boolean, description: Only changes that your own organization made.}
+    own: {type: boolean, description: Selects only the changes that your own organization submitted.}
 Endpoint:
   type: object
   required: [url]
   properties:
     url:
       description: |
-        Where events are posted: `https` and a public address, or any address in a network that the operator allows.
+        The URL to which events are posted. It must be an `https` URL with a public address, or any URL in a network
+        that the operator has allowed.
       type: string
       format: uri
       maxLength: 2000
       example: https://events.hospital-a.example/countersign
     noticeUrl:
-      description: Where an event `disabled` is posted if the subscription is disabled. The same rules hold.
+      description: |
+        The URL to which a `disabled` event is posted if the subscription is disabled. The same restrictions apply as
+        for `url`.
       type: string
       format: uri
       maxLength: 2000
 Secret:
-  description: "`whsec_`, then 24 to 64 random bytes in base64. It is the key of the signatures `v1`."
+  description: The HMAC key for `v1` signatures. It consists of the prefix `whsec_` and 24 to 64 random bytes in base64.
   type: string
   pattern: '^whsec_[A-Za-z0-9+/]+=*$'
 PublicKey:
-  description: "`whpk_`, then an Ed25519 key in base64. It verifies the signatures `v1a`."
+  description: |
+    The public key that verifies `v1a` signatures. It consists of the prefix `whpk_` and an Ed25519 key in base64.
   type: string
 NewSubscription:
   allOf: [$ref: "#/components/schemas/Endpoint"]
   properties:
     filter: {$ref: "#/components/schemas/Filter"}
     cursor:
-      description: "Where it begins, as for a stream: a cursor, `now`, `recent`, `start`, or a time."
+      description: |
+        The position at which the subscription starts. As for a stream, the value is a cursor, `now`, `recent`, `start`
+        or a time.
       type: string
       default: now
     secret: {$ref: "#/components/schemas/Secret"}
@@ -53,7 +62,7 @@ Subscription:
     description: {type: string}
     filter: {$ref: "#/components/schemas/Filter"}
     created: {type: string, format: date-time}
-    createdBy: {type: string, description: The `sub` of the token that made it.}
+    createdBy: {type: string, description: The `sub` claim of the token that created the subscription.}
     publicKey: {$ref: "#/components/schemas/PublicKey"}
     status: {type: string, enum: [active, disabled]}
     disabled:
@@ -62,9 +71,9 @@ Subscription:
       properties:
         reason: {$ref: "#/components/schemas/DisabledReason"}
         at: {type: string, format: date-time}
-    pending: {type: integer, description: How many deliveries wait or are under way.}
+    pending: {type: integer, description: The number of deliveries that are queued or in progress.}
     replays:
-      description: The replay that is being read, then those that wait.
+      description: The replay that is in progress, followed by the queued replays.
       type: array
       items:
         type: object
@@ -97,8 +106,14 @@ Range:
   type: object
   required: [from]
   properties:
-    from: {type: string, format: date-time, description: The `time` of the first notification that is wanted.}
-    until: {type: string, format: date-time, description: "The first time that is not wanted; the default is now."}
+    from:
+      type: string
+      format: date-time
+      description: The start of the range (inclusive), which is compared with each notification's `time`.
+    until:
+      type: string
+      format: date-time
+      description: The end of the range (exclusive). The default is the current time.
 DeliveryList:
   type: object
   required: [deliveries]
@@ -106,18 +121,20 @@ DeliveryList:
     deliveries: {type: array, items: {$ref: "#/components/schemas/Delivery"}}
 DisabledReason:
   description: |
-    - `gone`: the endpoint answered 410
-    - `retries-exhausted`: the last retry of a delivery failed
-    - `organization-left`: the organization is no longer a member
+    The reason why the subscription was disabled:
+
+    - `gone`: the endpoint responded with 410.
+    - `retries-exhausted`: the last retry of a delivery failed.
+    - `organization-left`: the organization is no longer a member of the consortium.
   type: string
   enum: [gone, retries-exhausted, organization-left]
 Delivery:
   type: object
   required: [number, event, state, attempts]
   properties:
-    number: {type: integer, description: "Its place in the log, from 1."}
+    number: {type: integer, description: "The position of the delivery in the delivery log, starting at 1."}
     event:
-      description: These fields of the event. Its `id` is the header `webhook-id`.
+      description: Selected fields of the event. The `id` is the value of the `webhook-id` header.
       type: object
       required: [id, type]
       properties:
@@ -127,28 +144,34 @@ Delivery:
         sequence: {type: string}
     state:
       description: |
-        - `pending`: it waits, or is under way
-        - `delivered`: the endpoint answered with 2xx
-        - `failed`: it is not tried again; only a test event or a notice can fail
-        - `withheld`: your organization has lost the right to hear of it, or a notice has lost its URL
+        - `pending`: the delivery is queued or in progress.
+        - `delivered`: the endpoint responded with a 2xx status.
+        - `failed`: the delivery failed and will not be retried. Only a test event or a `disabled` notice can reach this
+          state.
+        - `withheld`: the event was not sent, because your organization is no longer authorized to receive it, or
+          because it is a `disabled` notice and the subscription no longer has a `noticeUrl`.
       type: string
       enum: [pending, delivered, failed, withheld]
-    nextAttempt: {type: string, format: date-time, description: "After a failure, unless the subscription is disabled."}
+    nextAttempt:
+      type: string
+      format: date-time
+      description: |
+        The time of the next attempt. The field is present after a failed attempt, unless the subscription is disabled.
     attempts:
-      description: The last ten, the oldest first.
+      description: The last ten delivery attempts, oldest first.
       type: array
       items:
         type: object
         required: [at]
         properties:
           at: {type: string, format: date-time}
-          status: {type: integer, description: The status of the answer.}
+          status: {type: integer, description: The HTTP status code of the endpoint's response.}
           error:
-            description: Why there was no answer.
+            description: The reason why the service received no response.
             type: string
             enum: [timeout, connection, tls, host-unknown, address-refused]
 Announcement:
-  description: Something about a subscription itself, as a CloudEvent 1.0. Only webhooks get these.
+  description: An event about the subscription itself, in CloudEvents 1.0 format. Only webhooks receive these events.
   type: object
   required: [specversion, id, source, type, time, datacontenttype, dataschema, data]
   properties:
@@ -165,14 +188,16 @@ Announcement:
         - $ref: "#/components/schemas/Test"
         - $ref: "#/components/schemas/Disabled"
 Gap:
-  description: "With `gap`: notifications are missing. Read the cards at your organization's service."
+  description: |
+    The data of a `gap` event, which means that some notifications are missing. To catch up, read the cards from your
+    organization's service.
   type: object
   required: [subscription, missing]
   properties:
     subscription: {type: string}
     missing: {$ref: "#/components/schemas/Missing"}
 Missing:
-  description: The records that the event log no longer has.
+  description: The ranges of records that the event log (Kafka) no longer retains.
   type: array
   items:
     type: object
@@ -180,16 +205,17 @@ Missing:
     properties:
       topic: {type: string}
       lane: {type: integer}
-      from: {type: integer, description: The first offset.}
-      until: {type: integer, description: The offset after the last.}
+      from: {type: integer, description: The offset of the first missing record.}
+      until: {type: integer, description: The offset that follows the last missing record.}
 Test:
-  description: "With `test`: somebody asked for a test event."
+  description: The data of a `test` event, which the service sends on request.
   type: object
   required: [subscription]
   properties:
     subscription: {type: string}
 Disabled:
-  description: "With `disabled`: nothing is delivered until the subscription is resumed."
+  description: |
+    The data of a `disabled` event, which means that no notifications are delivered until the subscription is resumed.
   type: object
   required: [subscription, reason]
   properties:

@@ -1,78 +1,87 @@
-# What the OpenAPI documents of all services have.
+# Components that the OpenAPI documents of all services share.
 securitySchemes:
   token:
     type: http
     scheme: bearer
     bearerFormat: JWT
     description: |
-      A JWT of an identity provider that this service trusts, with the scopes that the operation names. The token also
-      says for which organization the caller acts.
+      A JWT from an identity provider that this service trusts. The token must have the scopes that the operation lists.
+      It also identifies the organization on whose behalf the caller acts.
 
 headers:
   Link:
-    description: The path of the next page, `<…>; rel="next"`. The last page has no such header.
+    description: The path of the next page, in the format `<…>; rel="next"`. The header is absent on the last page.
     schema: {type: string}
   Retry-After:
-    description: How many seconds to wait before you send the request again.
+    description: The number of seconds to wait before retrying the request.
     schema: {type: integer}
 
 responses:
   Malformed:
     description: |
-      `malformed`: the request does not match this description. Correct it; `detail` says what is wrong, and
-      `violations` where in the body.
+      `malformed`: the request does not conform to this API specification and must be corrected. The `detail` field
+      describes the error, and `violations` gives its location in the request body.
     content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
   Unauthenticated:
     description: |
-      `unauthenticated`: the request has no valid token. Get a new one. The service's log file has the reason.
+      `unauthenticated`: the request has no valid token. Obtain a new token. The service writes the reason for the
+      rejection to its log.
     content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
   Forbidden:
     description: |
-      `forbidden`: the token is valid, but lacks a scope, or its organization may not do this. `detail` says which.
+      `forbidden`: the token is valid, but it lacks a required scope, or the caller's organization may not perform this
+      operation. The `detail` field states which case applies.
     content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
 
 schemas:
   CardId:
-    description: The id of a card, which the service chooses when the card is opened.
+    description: The id of a card (one patient's record). The service assigns the id when the card is opened.
     type: string
     format: uuid
     pattern: '^[0-9a-f-]{36}$'
     example: 0e0a1f6c-2f43-4a0e-9c0f-8f3f6f0a7b11
   ChangeId:
-    description: The id of a change, a SHA-256 hash. It is also the version of the entries in that change.
+    description: |
+      The id of a change, which is a SHA-256 hash. It also identifies the version of each entry that the change wrote.
     type: string
     pattern: '^[0-9a-f]{64}$'
   OrganizationId:
-    description: The id of an organization, a member of the consortium.
+    description: The id of an organization that is a member of the consortium.
     type: string
     pattern: '^[a-z][a-z0-9-]{1,62}$'
     example: hospital-a
   Section:
     description: |
-      A part of a card, with its own readers and approvers: `identity` (who the patient is), `medical`, `billing`
-      (claims and payments), `insurance` (coverage and answers to claims) or `consent`. The type of a resource decides
-      where it belongs.
+      A part of a card that has its own readers and approvers. The sections are `identity` (the patient's identity),
+      `medical`, `billing` (claims and payments), `insurance` (coverage and claim responses) and `consent`. A resource's
+      type determines its section.
     type: string
     enum: [identity, medical, billing, insurance, consent]
   Problem:
-    description: Why a request failed (RFC 9457).
+    description: An error response that explains why a request failed (RFC 9457).
     type: object
     required: [type, title, status, detail, instance, code, violations, retryable, traceId]
     properties:
-      type: {type: string, format: uri, description: "A URI that ends with `code`."}
-      title: {type: string, description: "What `code` means, in a few words."}
-      status: {type: integer, description: The HTTP status.}
-      detail: {type: string, description: "What happened, and what to do."}
+      type: {type: string, format: uri, description: A URI that identifies the problem type and ends with the `code`.}
+      title: {type: string, description: A short summary of the problem type.}
+      status: {type: integer, description: The HTTP status code.}
+      detail: {type: string, description: An explanation of the error and how to resolve it.}
       instance: {type: string, description: The path of the request.}
-      code: {type: string, description: "The kind of problem, for programs."}
+      code: {type: string, description: The machine-readable error code.}
       violations:
-        description: The wrong places in the request, if they are known.
+        description: The invalid parts of the request, if the service can identify them.
         type: array
         items:
           type: object
           required: [pointer, rule]
           properties:
-            pointer: {type: string, description: JSON pointer to the place; empty for the whole.}
-            rule: {type: string, description: "`shape`: the value has the wrong form; `filter`: nothing can match it."}
+            pointer:
+              type: string
+              description: A JSON pointer to the invalid value. It is empty if the whole body is invalid.
+            rule:
+              type: string
+              description: |
+                The violated rule. `shape` means that the value has the wrong type or format, and `filter` means that no
+                notification can match the filter value.
       retryable: {type: boolean, description: Whether the same request may succeed later.}
-      traceId: {type: string, description: The id of the request in the service's log file.}
+      traceId: {type: string, description: The id under which the request appears in the service's log.}
