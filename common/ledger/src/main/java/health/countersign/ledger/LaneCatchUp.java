@@ -1,5 +1,6 @@
 package health.countersign.ledger;
 
+import health.countersign.domain.Backoff;
 import health.countersign.ledger.LaneFollower.Lane;
 import health.countersign.ledger.LedgerException.LedgerUnavailable;
 import io.vertx.core.Context;
@@ -28,12 +29,11 @@ final class LaneCatchUp {
      * Limits the polling backoff. Polling is expensive, because a node searches all its data for the lane's head and
      * returns the whole batch.
      */
-    private static final int MAX_TICKS_BETWEEN_POLLS = 8;
+    private static final Backoff POLL_TICKS = Backoff.doubling(1, 8);
 
     private static final int TICKS_AFTER_HINT = 4;
 
-    private static final long MIN_PAUSE = 100;
-    private static final long MAX_PAUSE = 5_000;
+    private static final Backoff RETRY_MILLIS = Backoff.doubling(100, 5_000);
 
     private final Vertx vertx;
     private final Context context;
@@ -79,7 +79,7 @@ final class LaneCatchUp {
     void tick() {
         ticksUntilPoll--;
         if (ticksUntilPoll == 0) {
-            ticksBetweenPolls = Math.min(2 * ticksBetweenPolls, MAX_TICKS_BETWEEN_POLLS);
+            ticksBetweenPolls = (int) POLL_TICKS.next(ticksBetweenPolls);
             ticksUntilPoll = ticksBetweenPolls;
             poll();
         }
@@ -112,7 +112,7 @@ final class LaneCatchUp {
     }
 
     private void retry(Throwable cause) {
-        long pause = Math.min(MIN_PAUSE << Math.min(failures, 6), MAX_PAUSE);
+        long pause = RETRY_MILLIS.delay(failures);
         failures++;
         if (cause instanceof UnsupportedTransactionException unsupported && unsupported.isEarly()) {
             LOG.debug("Lane {} is waiting for lane 0 to enter a new epoch", lane.id());

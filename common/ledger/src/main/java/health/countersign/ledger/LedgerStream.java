@@ -1,5 +1,6 @@
 package health.countersign.ledger;
 
+import health.countersign.domain.Backoff;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
@@ -31,8 +32,7 @@ final class LedgerStream {
     private static final JsonLimits LIMITS = JsonLimits.ofBytes(64 * 1024);
     private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
     private static final Duration READ_IDLE_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration MIN_PAUSE = Duration.ofMillis(100);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
+    private static final Backoff RECONNECT_MILLIS = Backoff.doubling(100, 5_000);
 
     private final Vertx vertx;
     private final WebSocketClient client;
@@ -133,7 +133,7 @@ final class LedgerStream {
             }
             socket = null;
             node = (node + 1) % nodes.size();
-            long pause = Math.min(MIN_PAUSE.toMillis() << Math.min(failures, 6), MAX_PAUSE.toMillis());
+            long pause = RECONNECT_MILLIS.delay(failures);
             failures++;
             vertx.setTimer(pause, timer -> connect().onSuccess(connected -> onReconnected.run()));
         }

@@ -1,5 +1,6 @@
 package health.countersign.member.amend;
 
+import health.countersign.domain.Backoff;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -9,7 +10,7 @@ import java.util.Map;
  */
 final class EpochRequestBackoff {
 
-    private static final long MAX_PAUSE = 8;
+    private static final Backoff TICKS = Backoff.doubling(1, 8);
 
     private record LastRequest(long version, long due, long pause) {}
 
@@ -26,7 +27,7 @@ final class EpochRequestBackoff {
         if (isRetry && tick < last.due()) {
             return false;
         }
-        long pause = isRetry ? Math.min(MAX_PAUSE, 2 * last.pause()) : 1;
+        long pause = isRetry ? TICKS.next(last.pause()) : TICKS.initial();
         lanes.put(lane, new LastRequest(version, tick + pause, pause));
         return true;
     }

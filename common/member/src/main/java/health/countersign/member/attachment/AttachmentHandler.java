@@ -1,5 +1,6 @@
 package health.countersign.member.attachment;
 
+import health.countersign.domain.Backoff;
 import health.countersign.domain.Digest;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
@@ -44,7 +45,7 @@ public final class AttachmentHandler {
     private static final long SWEEP_MILLIS = 3_600_000;
     private static final int MAX_CONCURRENT = 4;
     private static final int SOURCES_PER_ATTEMPT = 5;
-    private static final int MAX_DOUBLINGS = 9;
+    private static final Backoff RETRY_SECONDS = Backoff.doubling(1, 512);
 
     /**
      * How long files are retained after a change's deadline, because its author resubmits an expired change with the
@@ -204,7 +205,7 @@ public final class AttachmentHandler {
                 .addKeyValue("failure", OutboundClient.truncate(String.valueOf(failure.getMessage())))
                 .log("failed to fetch an attachment file; retrying later");
         return work.update(session -> new AttachmentTable(session)
-                .postpone(row, context.clock().instant().plusSeconds(1L << Math.min(row.tries(), MAX_DOUBLINGS))));
+                .postpone(row, context.clock().instant().plusSeconds(RETRY_SECONDS.delay(row.tries()))));
     }
 
     private void sweep() {

@@ -1,6 +1,7 @@
 package health.countersign.member.keyrecovery;
 
 import health.countersign.consortium.keys.OrganizationKeys;
+import health.countersign.domain.Backoff;
 import health.countersign.domain.BoundedMap;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Epoch;
@@ -26,8 +27,7 @@ import java.util.function.Function;
  */
 final class PendingKeyRequests {
     private static final int PAGE_SIZE = 1_000;
-    private static final int INITIAL_BACKOFF_POLLS = 12;
-    private static final int MAX_DOUBLINGS = 8;
+    private static final Backoff RETRY_POLLS = Backoff.doubling(12, 3_072);
     private static final int MAX_SECTIONS = 50_000;
     private static final Signature UNSIGNED = Signature.of(new byte[64]);
 
@@ -85,7 +85,7 @@ final class PendingKeyRequests {
         if (poll < before.nextPoll()) {
             return Optional.empty();
         }
-        long backoff = (long) INITIAL_BACKOFF_POLLS << Math.min(before.attempts(), MAX_DOUBLINGS);
+        long backoff = RETRY_POLLS.delay(before.attempts());
         retries.put(requestKey, new RetryState(before.attempts() + 1, poll + backoff));
         List<ChangeId> contents = ofSection.stream()
                 .filter(missing -> missing.reason() == ContentState.UNAVAILABLE)

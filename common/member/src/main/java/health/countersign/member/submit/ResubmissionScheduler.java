@@ -1,5 +1,6 @@
 package health.countersign.member.submit;
 
+import health.countersign.domain.Backoff;
 import health.countersign.domain.ChangeId;
 import health.countersign.member.identity.PeriodicTasks;
 import health.countersign.member.identity.StoreExecutor;
@@ -17,8 +18,7 @@ import java.util.stream.Collectors;
  */
 public final class ResubmissionScheduler {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
-    private static final Duration MAX_BACKOFF = Duration.ofHours(1);
-    private static final int MAX_DOUBLINGS = 10;
+    private static final Backoff BACKOFF_SECONDS = Backoff.doubling(POLL_INTERVAL.toSeconds(), 3_600);
 
     private final StoreExecutor store;
     private final Resubmitter resubmitter;
@@ -70,9 +70,8 @@ public final class ResubmissionScheduler {
         if (failed.resubmissions() == 0) {
             return Duration.ZERO;
         }
-        Duration max = failed.reviewPeriod().compareTo(MAX_BACKOFF) < 0 ? failed.reviewPeriod() : MAX_BACKOFF;
-        Duration doubled = POLL_INTERVAL.multipliedBy(1L << Math.min(failed.resubmissions(), MAX_DOUBLINGS));
-        return doubled.compareTo(max) < 0 ? doubled : max;
+        Duration backoff = Duration.ofSeconds(BACKOFF_SECONDS.delay(failed.resubmissions()));
+        return backoff.compareTo(failed.reviewPeriod()) < 0 ? backoff : failed.reviewPeriod();
     }
 
     private Future<?> resubmit(ChangeId change) {

@@ -1,5 +1,6 @@
 package health.countersign.member.submit;
 
+import health.countersign.domain.Backoff;
 import health.countersign.store.proposal.UncommittedMessages.SignedMessage;
 import java.util.Collection;
 import java.util.HashMap;
@@ -9,9 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Backoff schedule for resending signed messages. Each delay is longer than the previous one, up to a maximum. */
 final class RetransmitBackoff {
-    private static final long INITIAL_DELAY = TimeUnit.SECONDS.toNanos(10);
-    private static final int MULTIPLIER = 3;
-    private static final long MAX_DELAY = TimeUnit.HOURS.toNanos(6);
+    private static final Backoff NANOS = new Backoff(TimeUnit.SECONDS.toNanos(10), TimeUnit.HOURS.toNanos(6), 3);
 
     private record NextAttempt(long due, long delay) {}
 
@@ -20,7 +19,7 @@ final class RetransmitBackoff {
     /** Tracks exactly these messages: schedules the new ones and forgets all others. */
     void track(Collection<SignedMessage> messages, long now) {
         schedule.keySet().retainAll(Set.copyOf(messages));
-        messages.forEach(message -> schedule.putIfAbsent(message, new NextAttempt(now + INITIAL_DELAY, INITIAL_DELAY)));
+        messages.forEach(message -> schedule.putIfAbsent(message, new NextAttempt(now + NANOS.initial(), NANOS.initial())));
     }
 
     boolean isDue(SignedMessage message, long now) {
@@ -28,7 +27,7 @@ final class RetransmitBackoff {
     }
 
     void onSent(SignedMessage message, long now) {
-        long delay = Math.min(MAX_DELAY, MULTIPLIER * schedule.get(message).delay());
+        long delay = NANOS.next(schedule.get(message).delay());
         schedule.put(message, new NextAttempt(now + delay, delay));
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.platform.log;
 
+import health.countersign.domain.Backoff;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -37,12 +38,11 @@ final class PartitionWorker {
         }
     }
 
-    private static final long INITIAL_BACKOFF_MILLIS = 100;
     /**
-     * Caps the backoff, because the recovery from a long outage, such as of a database, can go unnoticed for one full
+     * The maximum is low, because the recovery from a long outage, such as of a database, can go unnoticed for one full
      * delay.
      */
-    private static final int MAX_DOUBLINGS = 5;
+    private static final Backoff BACKOFF_MILLIS = Backoff.doubling(100, 3_200);
 
     private static final long NO_TIMER = -1;
 
@@ -177,7 +177,7 @@ final class PartitionWorker {
 
     /** Returns the backoff after the nth consecutive failure, counting from 1. */
     static long backoffMillis(int failures) {
-        return INITIAL_BACKOFF_MILLIS << Math.min(failures - 1, MAX_DOUBLINGS);
+        return BACKOFF_MILLIS.delay(failures - 1);
     }
 
     private void onFinished() {

@@ -2,6 +2,7 @@ package health.countersign.app.consortium;
 
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.consortium.InfrastructureEndpoints.LedgerAddress;
+import health.countersign.domain.Backoff;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Ledger;
@@ -19,8 +20,7 @@ import java.util.stream.Collectors;
  * Writes the genesis transactions of the lanes to a ledger. Transactions that are already on the ledger are skipped.
  */
 public record GenesisWriter(Vertx vertx, Ledger ledger) {
-    private static final long FIRST_PAUSE_MILLISECONDS = 20;
-    private static final long MAX_PAUSE_MILLISECONDS = 1_000;
+    private static final Backoff POLL_MILLIS = Backoff.doubling(20, 1_000);
 
     /**
      * Opens the lanes on the ledger with the given nodes, and blocks until they are committed.
@@ -65,7 +65,7 @@ public record GenesisWriter(Vertx vertx, Ledger ledger) {
         return ledger.find(genesis.id())
                 .compose(found -> found.isPresent()
                         ? Future.succeededFuture()
-                        : ledger.post(genesis).compose(posted -> awaitCommit(genesis, FIRST_PAUSE_MILLISECONDS)));
+                        : ledger.post(genesis).compose(posted -> awaitCommit(genesis, POLL_MILLIS.initial())));
     }
 
     /** Polls for the transaction with exponential backoff, because constant polling would starve the node. */
@@ -74,6 +74,6 @@ public record GenesisWriter(Vertx vertx, Ledger ledger) {
                 .compose(found -> found.isPresent()
                         ? Future.succeededFuture()
                         : vertx.timer(pause)
-                                .compose(later -> awaitCommit(genesis, Math.min(2 * pause, MAX_PAUSE_MILLISECONDS))));
+                                .compose(later -> awaitCommit(genesis, POLL_MILLIS.next(pause))));
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.gateway.delivery;
 
+import health.countersign.domain.Backoff;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.JournalException;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /** Delivers the journal's messages when they are due, and erases old ones. Confined to one event loop. */
 public final class DeliveryScheduler {
-    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+    private static final Backoff BACKOFF_SECONDS = Backoff.doubling(1, 1 << 20);
     private static final Duration MAX_OUTAGE_BACKOFF = Duration.ofSeconds(10);
     private static final long TICK_MILLIS = 500;
     private static final long MAINTENANCE_MILLIS = 15_000;
@@ -206,7 +207,7 @@ public final class DeliveryScheduler {
                     .addKeyValue("message", message.id())
                     .log("a message was refused; see GET /v1/messages for the reason");
         }
-        Duration backoff = min(INITIAL_BACKOFF.multipliedBy(1L << Math.min(message.tries(), 20)), maxBackoff);
+        Duration backoff = min(Duration.ofSeconds(BACKOFF_SECONDS.delay(message.tries())), maxBackoff);
         return journal.recordAttempt(
                 message,
                 outcome.state(),

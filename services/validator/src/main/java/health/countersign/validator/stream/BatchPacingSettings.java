@@ -1,5 +1,6 @@
 package health.countersign.validator.stream;
 
+import health.countersign.domain.Backoff;
 import health.countersign.domain.Batch;
 import health.countersign.platform.settings.Default;
 import java.time.Duration;
@@ -21,8 +22,7 @@ public record BatchPacingSettings(
     /** The minimum interval for BigchainDB with Tendermint, which works best with few, large transactions. */
     public static final Duration REAL_LEDGER = Duration.ofMillis(500);
 
-    private static final long FIRST_PAUSE_MILLIS = 250;
-    private static final int MAX_DOUBLINGS = 7;
+    private static final Backoff BACKOFF_MILLIS = Backoff.doubling(500, 32_000);
 
     public BatchPacingSettings {
         if (maxChanges < 1 || maxChanges > Batch.MAX_CHANGES) {
@@ -32,7 +32,7 @@ public record BatchPacingSettings(
 
     /** Returns the delay before the next draft, in milliseconds, after the given number of failed drafts. */
     long pauseMillis(int setbacks) {
-        long pause = setbacks == 0 ? 0 : FIRST_PAUSE_MILLIS << Math.min(setbacks, MAX_DOUBLINGS);
+        long pause = setbacks == 0 ? 0 : BACKOFF_MILLIS.delay(setbacks - 1);
         return Math.max(minInterval.toMillis(), pause);
     }
 }

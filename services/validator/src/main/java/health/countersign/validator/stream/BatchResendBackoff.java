@@ -1,17 +1,17 @@
 package health.countersign.validator.stream;
 
+import health.countersign.domain.Backoff;
 import health.countersign.domain.BatchPosition;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** An exponential backoff schedule for republishing a batch that has been in flight for too long. */
 final class BatchResendBackoff {
-    private static final long FIRST_MILLIS = TimeUnit.SECONDS.toMillis(10);
-    private static final long MAX_MILLIS = TimeUnit.MINUTES.toMillis(10);
+    private static final Backoff MILLIS = Backoff.doubling(TimeUnit.SECONDS.toMillis(10), TimeUnit.MINUTES.toMillis(10));
 
     private Optional<BatchPosition> batch;
     private long due;
-    private long pause = FIRST_MILLIS;
+    private long pause = MILLIS.initial();
 
     /**
      * Creates the schedule.
@@ -25,14 +25,14 @@ final class BatchResendBackoff {
     boolean isDue(Optional<BatchPosition> inFlight, long now) {
         if (!inFlight.equals(batch)) {
             batch = inFlight;
-            pause = FIRST_MILLIS;
+            pause = MILLIS.initial();
             due = now + pause;
         }
         if (batch.isEmpty() || now < due) {
             return false;
         }
         due = now + pause;
-        pause = Math.min(MAX_MILLIS, 2 * pause);
+        pause = MILLIS.next(pause);
         return true;
     }
 }

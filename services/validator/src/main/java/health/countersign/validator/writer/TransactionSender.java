@@ -1,5 +1,6 @@
 package health.countersign.validator.writer;
 
+import health.countersign.domain.Backoff;
 import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.LedgerException.LedgerRefused;
@@ -20,16 +21,13 @@ import org.slf4j.LoggerFactory;
 final class TransactionSender {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionSender.class);
     /** The time that the ledger gets to commit a transaction that a node has accepted. */
-    private static final long COMMIT_WAIT_MILLIS = 3_000;
+    private static final Backoff COMMIT_WAIT_MILLIS = Backoff.doubling(3_000, 12_000);
 
-    private static final int MAX_COMMIT_WAIT_DOUBLINGS = 2;
-
-    private static final long FIRST_PAUSE_MILLIS = 250;
     /**
-     * Caps the backoff, so that a ledger that returns after an hour is retried within seconds. Until then, each lane
+     * The maximum is low, so that a ledger that returns after an hour is retried within seconds. Until then, each lane
      * sends only one request at a time.
      */
-    private static final int MAX_PAUSE_DOUBLINGS = 4;
+    private static final Backoff RETRY_MILLIS = Backoff.doubling(250, 4_000);
 
     /** The time after which a transaction with an unknown outcome needs an operator's attention. */
     static final Duration ALERT_THRESHOLD = Duration.ofSeconds(30);
@@ -104,7 +102,7 @@ final class TransactionSender {
             } else if (posted.failed()) {
                 onUnknownOutcome(posted.cause());
             } else {
-                retryAfter(COMMIT_WAIT_MILLIS << Math.min(sent - 1, MAX_COMMIT_WAIT_DOUBLINGS));
+                retryAfter(COMMIT_WAIT_MILLIS.delay(sent - 1));
             }
         });
     }
@@ -123,7 +121,7 @@ final class TransactionSender {
 
     /** Returns the delay in milliseconds after the nth unanswered attempt, counting from 1. */
     static long pauseMillis(int sent) {
-        return FIRST_PAUSE_MILLIS << Math.min(sent - 1, MAX_PAUSE_DOUBLINGS);
+        return RETRY_MILLIS.delay(sent - 1);
     }
 
     private void retryAfter(long pause) {
@@ -136,7 +134,7 @@ final class TransactionSender {
     private void lookUp() {
         ledger.find(tx.id()).onComplete(found -> {
             if (found.succeeded() && found.result().isPresent()) {
-                retryAfter(COMMIT_WAIT_MILLIS);
+                retryAfter(COMMIT_WAIT_MILLIS.initial());
             } else {
                 send();
             }

@@ -1,0 +1,35 @@
+package health.countersign.domain;
+
+/**
+ * An exponential backoff schedule. Delays have the unit that the caller chooses, such as milliseconds or timer ticks.
+ *
+ * @param initial the first delay
+ * @param max the delay at which growth stops
+ * @param multiplier the factor between one delay and the next
+ */
+public record Backoff(long initial, long max, int multiplier) {
+    public Backoff {
+        if (initial < 1 || max < initial || multiplier < 2) {
+            throw new IllegalArgumentException("a backoff needs 1 <= initial <= max and a multiplier of at least 2");
+        }
+    }
+
+    /** Returns a schedule in which each delay is twice the previous one. */
+    public static Backoff doubling(long initial, long max) {
+        return new Backoff(initial, max, 2);
+    }
+
+    /** Returns the delay that follows the given number of earlier delays; {@code delay(0)} is the initial one. */
+    public long delay(int earlierDelays) {
+        long delay = initial;
+        for (int i = 0; i < earlierDelays && delay < max; i++) {
+            delay = next(delay);
+        }
+        return delay;
+    }
+
+    /** Returns the delay that follows the given delay. */
+    public long next(long delay) {
+        return delay > max / multiplier ? max : delay * multiplier;
+    }
+}
