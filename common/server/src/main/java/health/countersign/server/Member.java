@@ -345,7 +345,7 @@ public final class Member {
         @Override
         public Future<Void> handle(RecordBatch records) {
             return switch (records.topic()) {
-                case PROPOSALS -> reviews.handle(records);
+                case PROPOSALS -> reviews.handle(records).onComplete(done -> attachments.fetchForReviewer());
                 case ANSWERS -> outcomes.onResponses(records);
                 case BATCHES -> seals.handle(records);
                 case OUTCOMES -> outcomes.onOutcomes(records).compose(v -> clockTicks.onOutcomes(records));

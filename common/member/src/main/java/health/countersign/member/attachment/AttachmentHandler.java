@@ -42,6 +42,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AttachmentHandler {
     private static final long POLL_MILLIS = 5_000;
+    private static final long REVIEWER_POLL_MILLIS = 500;
     private static final long SWEEP_MILLIS = 3_600_000;
     private static final int MAX_CONCURRENT = 4;
     private static final int SOURCES_PER_ATTEMPT = 5;
@@ -84,20 +85,27 @@ public final class AttachmentHandler {
         this.work = context.store();
         this.reviewer = reviewer;
         this.submitter = submitter;
-        // The empty write ensures that the write that requested the files has completed.
-        reviewer.onFilesNeeded(() -> work.run(() -> work.write(session -> null).onSuccess(v -> fetchDue())));
     }
 
     public void start() {
         work.updateDeferred(session -> new AttachmentTable(session).recheckUnreadable())
                 .onFailure(AttachmentHandler::logFailure);
         timers.add(context.vertx().setPeriodic(POLL_MILLIS, tick -> fetchDue()));
+        timers.add(context.vertx().setPeriodic(REVIEWER_POLL_MILLIS, tick -> fetchForReviewer()));
         timers.add(context.vertx().setPeriodic(POLL_MILLIS, SWEEP_MILLIS, tick -> sweep()));
     }
 
     public void stop() {
         timers.forEach(context.vertx()::cancelTimer);
         timers.clear();
+    }
+
+    /** Starts fetching now if a review has begun to wait for a file. It costs nothing otherwise. */
+    public void fetchForReviewer() {
+        if (reviewer.pollFilesNeeded()) {
+            // The empty write ensures that the write that requested the files has completed.
+            work.write(session -> null).onComplete(v -> fetchDue(), AttachmentHandler::logFailure);
+        }
     }
 
     private void fetchDue() {

@@ -36,6 +36,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +54,7 @@ public final class Reviewer {
     private final OutcomeRetentionPolicy retention;
     private final InstantSource clock;
     private final DeferredReviews deferred;
-    private volatile Runnable filesListener = () -> {};
+    private final AtomicBoolean filesNeeded = new AtomicBoolean();
 
     /** @param resources the cache of parsed entries that reviews share; only the store's writer uses it */
     public Reviewer(
@@ -260,15 +261,15 @@ public final class Reviewer {
             case UNREADABLE -> Optional.of(refusal(RefusalReason.ATTACHMENT_UNREADABLE));
             case UNKEPT -> Optional.of(refusal(RefusalReason.ATTACHMENT_NOT_KEPT));
             case WANTED -> {
-                filesListener.run();
+                filesNeeded.set(true);
                 yield Optional.empty();
             }
         };
     }
 
-    /** Sets the listener that is called, on the store's writer thread, when a response waits for a file. */
-    public void onFilesNeeded(Runnable listener) {
-        filesListener = listener;
+    /** Returns whether a response has begun to wait for a file since the previous call. */
+    public boolean pollFilesNeeded() {
+        return filesNeeded.getAndSet(false);
     }
 
     private Optional<ReviewResponse> defer(Proposal proposal) {
