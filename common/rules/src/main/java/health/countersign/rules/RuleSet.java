@@ -30,20 +30,29 @@ public final class RuleSet {
     /**
      * Evaluates all rules, so that the author can fix every finding at once. If a structural rule fails, the other
      * rules are skipped.
+     *
+     * @throws RuleFailedException if a rule throws
      */
     public ReviewVerdict review(ProposedChange change, CardState card) {
         List<Finding> refusals = new ArrayList<>();
-        STRUCTURAL_RULES.forEach(rule ->
-                rule.check(change, card).limit(ReviewVerdict.MAX_PER_RULE).forEach(refusals::add));
+        STRUCTURAL_RULES.forEach(rule -> refusals.addAll(check(rule, change, card)));
         if (!refusals.isEmpty()) {
             return new ReviewVerdict(refusals, List.of());
         }
         List<Finding> remarks = new ArrayList<>();
         for (RatedRule rated : rules) {
             List<Finding> target = rated.severity() == Severity.REFUSE ? refusals : remarks;
-            rated.rule().check(change, card).limit(ReviewVerdict.MAX_PER_RULE).forEach(target::add);
+            target.addAll(check(rated.rule(), change, card));
         }
         return new ReviewVerdict(refusals, remarks);
+    }
+
+    private static List<Finding> check(ReviewRule rule, ProposedChange change, CardState card) {
+        try {
+            return rule.check(change, card).limit(ReviewVerdict.MAX_PER_RULE).toList();
+        } catch (RuntimeException e) {
+            throw new RuleFailedException(rule.code(), e);
+        }
     }
 
     /** Returns the public catalog, which maps each code to its explanation in evaluation order. */

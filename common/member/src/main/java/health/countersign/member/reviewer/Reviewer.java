@@ -19,6 +19,7 @@ import health.countersign.member.card.ReadResult;
 import health.countersign.member.card.RefusalReason;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.ReviewVerdict;
+import health.countersign.rules.RuleFailedException;
 import health.countersign.rules.RuleSet;
 import health.countersign.store.engine.Session;
 import health.countersign.store.engine.StoreException;
@@ -43,6 +44,7 @@ import org.slf4j.LoggerFactory;
 
 /** Stores intact proposals from the event log, and responds to those that await this organization's review. */
 public final class Reviewer {
+    private static final int LOGGED_FRAMES = 10;
     private static final Logger LOG = LoggerFactory.getLogger(Reviewer.class);
 
     /** The remark on an approval that was given although part of the card's history did not arrive. */
@@ -317,15 +319,25 @@ public final class Reviewer {
             return isConsented(session, proposal, opened)
                     ? new ContentReview(self, ruleSet, session, resources).review(proposal.header(), opened)
                     : refusal(RefusalReason.CONSENT_MISSING);
-        } catch (StoreException e) {
-            throw e;
+        } catch (RuleFailedException e) {
+            return refuseAfterFailure(proposal, e.rule(), e.getCause());
         } catch (RuntimeException e) {
-            LOG.atError()
-                    .addKeyValue("change", proposal.id())
-                    .addKeyValue("failure", e.getClass().getName())
-                    .log("a review rule failed; the change is refused");
-            return refusal(RefusalReason.REVIEW_FAILED);
+            return refuseAfterFailure(proposal, "none", e);
         }
+    }
+
+    /** Logs where the review failed. The failure's message is omitted, because it may quote the content. */
+    private static ReviewVerdict refuseAfterFailure(Proposal proposal, String rule, Throwable failure) {
+        if (failure instanceof StoreException storeFailure) {
+            throw storeFailure; // The change is not at fault, and the review is retried.
+        }
+        LOG.atError()
+                .addKeyValue("change", proposal.id())
+                .addKeyValue("rule", rule)
+                .addKeyValue("failure", failure.getClass().getName())
+                .addKeyValue("at", Stream.of(failure.getStackTrace()).limit(LOGGED_FRAMES).toList())
+                .log("a review failed with an internal error; the change is refused");
+        return refusal(RefusalReason.REVIEW_FAILED);
     }
 
     private boolean isConsented(Session session, Proposal proposal, ReadResult.Opened opened) {
