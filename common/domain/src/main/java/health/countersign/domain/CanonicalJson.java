@@ -99,7 +99,7 @@ public final class CanonicalJson {
                 && at + 1 < string.length()
                 && Character.isLowSurrogate(string.charAt(at + 1));
         if (!pair) {
-            throw new IllegalArgumentException("cannot encode a string with an unpaired surrogate as UTF-8");
+            throw new InvalidChangeException("cannot encode a string with an unpaired surrogate as UTF-8");
         }
         return at + 1;
     }

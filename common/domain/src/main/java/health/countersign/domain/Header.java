@@ -51,9 +51,8 @@ public record Header(
         requires = JsonTrees.ascending(requires, "requires");
         touches = List.copyOf(touches);
         if (touches.isEmpty() || touches.size() > MAX_TOUCHES || requires.size() > MAX_TOUCHES) {
-            throw new IllegalArgumentException(
-                    "a change must have at least one touch; touches and requirements are each limited to "
-                            + MAX_TOUCHES);
+            throw new InvalidChangeException(
+                    "a change must touch 1 to %d entries and facts, and can require at most %d other changes".formatted(MAX_TOUCHES, MAX_TOUCHES));
         }
         JsonTrees.ascending(touches.stream().map(Touch::key).toList(), "touches");
         if (!extensions.group().isEmpty() && !extensions.group().contains(commitment)) {

@@ -34,7 +34,7 @@ public record HeaderExtensions(
         readers = JsonTrees.ascending(readers, READERS);
         group = List.copyOf(group);
         if (group.size() == 1 || group.size() > MAX_GROUP || Set.copyOf(group).size() < group.size()) {
-            throw new IllegalArgumentException("a group must have 2 to " + MAX_GROUP + " distinct changes");
+            throw new InvalidChangeException("a group must have 2 to " + MAX_GROUP + " distinct changes");
         }
         if (erasure.isPresent() && (handover.isPresent() || !readers.isEmpty() || !group.isEmpty())) {
             throw new IllegalArgumentException(

@@ -9,7 +9,7 @@ public final class MalformedException extends RuntimeException {
 
     /** @param pointer the JSON pointer (RFC 6901) to the invalid value, relative to the root of the parsed tree */
     public MalformedException(String pointer, String problem) {
-        super(problem + " at '" + pointer + "'");
+        super(pointer.isEmpty() ? problem : problem + " at '" + pointer + "'");
         this.pointer = pointer;
     }
 

@@ -12,6 +12,7 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Header;
 import health.countersign.domain.HeaderExtensions;
+import health.countersign.domain.InvalidChangeException;
 import health.countersign.domain.Nonce;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
@@ -83,13 +84,8 @@ public record ProposalSigner(
                 records.add(propose(session, draft, group, previous, complete));
             }
             return records;
-        } catch (IllegalArgumentException e) {
-            throw new ProblemException(
-                    422,
-                    "change-malformed",
-                    "Invalid change",
-                    "A change must have 1 to 250 entries and a reason of at most 2,000 characters."
-                            + " It can touch at most 256 entries and facts, with no duplicates.");
+        } catch (InvalidChangeException e) {
+            throw new ProblemException(422, "change-malformed", "Invalid change", "The change is invalid: " + e.getMessage() + ".");
         }
     }
 

@@ -17,10 +17,12 @@ import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
+import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.store.content.Content;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,6 +154,19 @@ class ProposalSignerTest extends InMemoryConsortiumTestBase {
         Submission twice = change(card, observation("o1", "final"), observation("o1", "amended"));
 
         assertThat(problem(() -> hospital.sign(twice))).isEqualTo("change-malformed");
+        assertThat(refused(() -> hospital.sign(twice)).detail()).contains("duplicate entries");
+    }
+
+    @Test
+    void internalErrorIsNotReportedAsInvalidChange() {
+        InstantSource broken = () -> {
+            throw new IllegalArgumentException("a bug");
+        };
+        ProposalSigner signer = new ProposalSigner(hospital.self(), new ParsedEntryCache(), broken, broken);
+        List<Submission> valid = List.of(change(card, observation("o1", "final")));
+
+        assertThatThrownBy(() -> hospital.write(session -> signer.sign(session, valid, true)))
+                .hasCauseExactlyInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

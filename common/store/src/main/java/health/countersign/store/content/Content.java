@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Citation;
+import health.countersign.domain.InvalidChangeException;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.StrictObjectReader;
 import health.countersign.json.JsonLimits;
@@ -40,16 +41,17 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
         citations = List.copyOf(citations);
         Set<String> names = new HashSet<>(facts);
         entries.forEach(entry -> names.add(entry.name()));
-        if (seed.length() != SEED_BYTES
-                || reason.length() > MAX_REASON
-                || entries.isEmpty()
-                || entries.size() > MAX_ENTRIES) {
-            throw new IllegalArgumentException(
-                    "a change's content must have a valid seed, a reason within the length limit and 1" + " to "
-                            + MAX_ENTRIES + " entries");
+        if (seed.length() != SEED_BYTES) {
+            throw new IllegalArgumentException("the seed of a change's content must have " + SEED_BYTES + " bytes");
+        }
+        if (reason.length() > MAX_REASON) {
+            throw new InvalidChangeException("a change's reason must have at most " + MAX_REASON + " characters");
+        }
+        if (entries.isEmpty() || entries.size() > MAX_ENTRIES) {
+            throw new InvalidChangeException("a change must have 1 to " + MAX_ENTRIES + " entries");
         }
         if (names.size() != entries.size() + facts.size()) {
-            throw new IllegalArgumentException("a change's content must not contain duplicate entries or facts");
+            throw new InvalidChangeException("a change's content must not contain duplicate entries or facts");
         }
     }
 
