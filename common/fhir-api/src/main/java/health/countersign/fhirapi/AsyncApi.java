@@ -8,7 +8,7 @@ import health.countersign.fhirapi.response.BundleWriter;
 import health.countersign.fhirapi.response.FhirResponse;
 import health.countersign.fhirapi.write.ChangeOutcome;
 import health.countersign.fhirapi.write.FhirWriter;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirAccess;
 import health.countersign.platform.auth.Permission;

@@ -10,7 +10,7 @@ import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.ResponseEntries;
 import health.countersign.fhirapi.response.Issue;
 import health.countersign.member.attachment.AttachmentFiles;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirAccess;

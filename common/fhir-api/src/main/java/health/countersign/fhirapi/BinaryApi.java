@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import health.countersign.fhirapi.BinaryLookup.Binary;
 import health.countersign.fhirapi.response.FhirResponse;
 import health.countersign.member.attachment.AttachmentFiles;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Gzip;
 import health.countersign.platform.http.HttpApi;

@@ -7,7 +7,7 @@ import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.BinaryLookup.Binary;
 import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirAccess;
 import health.countersign.platform.auth.Permission;

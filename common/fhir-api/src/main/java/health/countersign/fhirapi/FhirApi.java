@@ -6,7 +6,7 @@ import health.countersign.fhirapi.response.FhirResponse;
 import health.countersign.fhirapi.search.PageRequest;
 import health.countersign.fhirapi.write.ChangeOutcomes;
 import health.countersign.fhirapi.write.FhirWriter;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.HttpApi;

@@ -11,7 +11,7 @@ import health.countersign.fhirapi.response.Issue;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
 import health.countersign.fhirapi.response.UnsupportedInteractions;
 import health.countersign.fhirapi.search.SearchQuery;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.JsonSlices;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;

@@ -9,7 +9,7 @@ import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.fhirapi.search.SearchVisibility;
 import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.ApiResponse;

@@ -20,7 +20,7 @@ import health.countersign.fhirapi.write.BundleExecutor;
 import health.countersign.fhirapi.write.BundleExecutor.JoinedException;
 import health.countersign.fhirapi.write.FhirWriter;
 import health.countersign.fhirapi.write.RequestKey;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.ProblemException;

@@ -7,7 +7,7 @@ import health.countersign.fhirapi.search.MatchRequest;
 import health.countersign.fhirapi.search.MatchSearch;
 import health.countersign.fhirapi.search.SearchVisibility;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirAccess;
 import health.countersign.platform.auth.Permission;

@@ -170,7 +170,7 @@ public final class InMemoryConsortium implements AutoCloseable {
         this.directory = directory;
         this.stores = stores;
         founding = new ConsortiumFounding(directory.resolve("consortium"), ED25519);
-        foundingResult = founding.found(Agreement.laptop());
+        foundingResult = founding.found(Agreement.localExample());
         for (var organization : foundingResult.consortium().document().organizations()) {
             build(organization.id());
         }

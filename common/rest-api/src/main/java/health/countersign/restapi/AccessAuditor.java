@@ -1,7 +1,7 @@
 package health.countersign.restapi;
 
 import health.countersign.domain.CardId;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.PurposeOfUse;

@@ -5,7 +5,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.member.audit.RedactedAccessLog;
 import health.countersign.member.audit.RemoteAuditLogClient;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;

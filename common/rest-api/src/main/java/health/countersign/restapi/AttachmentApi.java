@@ -5,7 +5,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.card.AttachmentAccess;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.operations.WallClock;

@@ -2,7 +2,7 @@ package health.countersign.restapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.member.attachment.AttachmentFiles;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.Problems;

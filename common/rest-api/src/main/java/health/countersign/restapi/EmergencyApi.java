@@ -9,7 +9,7 @@ import health.countersign.domain.StrictObjectReader;
 import health.countersign.member.emergency.EmergencyAccess;
 import health.countersign.member.emergency.RemoteEmergencyAccessClient;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.SubmissionAuthorizer;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.auth.Caller;

@@ -3,7 +3,7 @@ package health.countersign.restapi;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Digest;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.JsonBody;

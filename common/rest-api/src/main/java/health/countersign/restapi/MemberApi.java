@@ -2,15 +2,15 @@ package health.countersign.restapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.ledger.Ledger;
-import health.countersign.member.amend.AmendmentHandler;
+import health.countersign.member.amendment.AmendmentHandler;
 import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.audit.RemoteAuditLogClient;
 import health.countersign.member.citation.ClaimCitations;
 import health.countersign.member.emergency.PatientQueryClient;
 import health.countersign.member.emergency.RemoteEmergencyAccessClient;
-import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.ChangeWaiters;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submitter;
 import health.countersign.member.view.CardReport;
 import health.countersign.member.view.ChangeTracer;

@@ -1,7 +1,7 @@
 package health.countersign.restapi;
 
-import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.link.DuplicateWarning;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;

@@ -7,7 +7,7 @@ import health.countersign.member.emergency.PatientQuery;
 import health.countersign.member.emergency.PatientQueryClient;
 import health.countersign.member.emergency.PatientQueryResult;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;

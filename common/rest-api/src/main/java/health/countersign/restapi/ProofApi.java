@@ -8,7 +8,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.ledger.Transaction;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.view.CardProofBuilder;
 import health.countersign.member.view.CardProofBuilder.DisclosedChange;
 import health.countersign.member.view.CardProofBuilder.Page;

@@ -3,7 +3,7 @@ package health.countersign.restapi;
 import health.countersign.domain.CardId;
 import health.countersign.domain.MalformedException;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.HandoverReader;
 import health.countersign.member.submit.Registration;
 import health.countersign.member.submit.Submission;

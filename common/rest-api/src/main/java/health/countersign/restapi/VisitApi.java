@@ -9,7 +9,7 @@ import health.countersign.member.citation.BillableVisitFinder;
 import health.countersign.member.citation.ClaimCitations;
 import health.countersign.member.citation.VisitQuery;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;

@@ -1,9 +1,9 @@
 package health.countersign.restapi;
 
 import health.countersign.domain.ChangeId;
-import health.countersign.member.identity.ChangeWaiters;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.ChangeWaiters;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submitter;
 import health.countersign.member.submit.Withdrawal;
 import health.countersign.platform.auth.Caller;

@@ -1,7 +1,7 @@
 package health.countersign.rules;
 
 import health.countersign.domain.Section;
-import health.countersign.rules.resource.FhirReference;
+import health.countersign.fhir.value.FhirReference;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package health.countersign.rules;
 
 import health.countersign.domain.Finding;
-import health.countersign.rules.resource.SafeJsonPointers;
+import health.countersign.fhir.value.SafeJsonPointers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 

@@ -118,7 +118,7 @@ final class EmbeddedConsortium {
         this.stores = stores;
         Ed25519 ed25519 = Ed25519.preferred();
         this.founding = new ConsortiumFounding(directory.resolve("consortium"), ed25519);
-        this.foundingResult = founding.found(Agreement.laptop());
+        this.foundingResult = founding.found(Agreement.localExample());
         this.issuer = LocalIssuer.loadOrCreate(directory.resolve("issuer.key"), ISSUER, WallClock.system());
         issuer.publish(directory.resolve("jwks.json"));
         this.node = await(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory.resolve("ledger")), ed25519));
@@ -144,7 +144,7 @@ final class EmbeddedConsortium {
         SimpleMeterRegistry metrics = new SimpleMeterRegistry();
         ServiceContext platform = new ServiceContext(WallClock.system(), metrics, new Health(metrics));
         validator = await(vertx.deployVerticle(new ValidatorVerticle(validator(), platform)));
-        for (Founder founder : Agreement.laptop().founders()) {
+        for (Founder founder : Agreement.localExample().founders()) {
             start(founder.id().value());
         }
         return this;

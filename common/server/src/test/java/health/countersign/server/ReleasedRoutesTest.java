@@ -44,7 +44,7 @@ class ReleasedRoutesTest {
         OrganizationId id = new OrganizationId("hospital-a");
         Ed25519 ed25519 = Ed25519.preferred();
         ConsortiumFounding founding = new ConsortiumFounding(directory, ed25519);
-        var consortium = founding.found(Agreement.laptop()).consortium();
+        var consortium = founding.found(Agreement.localExample()).consortium();
         return new LocalMember(id, founding.keys(id).ring(), consortium, ed25519);
     }
 }

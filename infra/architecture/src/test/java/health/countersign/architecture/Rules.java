@@ -30,24 +30,8 @@ final class Rules {
 
     private static final String COMMON = "domain json fhir platform ledger";
     private static final String MEMBER = COMMON + " rules consortium store member";
-    /**
-     * The lab code: the modules of {@code infra}, and the packages of {@code infra/lab} that are under the program's
-     * {@code app} package.
-     */
-    private static final String[] LABORATORY = {
-        "processes",
-        "postgres",
-        "embedded",
-        "bigchaindb",
-        "kafka",
-        "lab",
-        "faults",
-        "app.attack",
-        "app.cluster",
-        "app.demo",
-        "app.laptop",
-        "app.load"
-    };
+    /** The lab code: the modules of {@code infra}. */
+    private static final String[] LABORATORY = {"processes", "postgres", "embedded", "bigchaindb", "kafka", "lab", "faults"};
 
     /** The modules that each module may depend on. */
     private static final Map<String, String> ALLOWED_DEPENDENCIES = Map.ofEntries(
@@ -130,7 +114,7 @@ final class Rules {
 
     @ArchTest
     static final ArchRule KAFKA_CLIENT_IS_CONFINED = confinedTo(
-            Set.of("platform", "validator", "embedded", "kafka", "app", "faults"),
+            Set.of("platform", "validator", "embedded", "kafka", "app", "lab", "faults"),
             "org.apache.kafka.clients..",
             "io.vertx.kafka..",
             "services use the event log abstraction instead of Kafka, so that topic guarantees are"
@@ -192,12 +176,12 @@ final class Rules {
     @ArchTest
     static final ArchRule NO_SLEEP = noClasses()
             .should()
-            .accessTargetWhere(calls("sleeps", call -> is(call, Thread.class, "sleep")))
+            .accessTargetWhere(calls("the call is Thread.sleep", call -> is(call, Thread.class, "sleep")))
             .because("sleeping guesses at timing; wait for the actual condition or set a timer");
 
     @ArchTest
     static final ArchRule NO_BLOCKING = noClasses()
-            .that(areOutside("app", "faults", "embedded", "processes", "bigchaindb", "kafka", "postgres"))
+            .that(areOutside("app", "lab", "faults", "embedded", "processes", "bigchaindb", "kafka", "postgres"))
             .and(areNotMain())
             .and(mustNotBlock())
             .should()
@@ -221,7 +205,7 @@ final class Rules {
 
     @ArchTest
     static final ArchRule NO_STANDARD_STREAMS = noClasses()
-            .that(areOutside("app"))
+            .that(areOutside("app", "lab"))
             .and(areNotMain())
             .should()
             .accessField(System.class, "out")
@@ -240,7 +224,7 @@ final class Rules {
         String from = module(dependency.getOriginClass());
         String to = module(dependency.getTargetClass());
         boolean restricted = ALLOWED_DEPENDENCIES.containsKey(from)
-                && (ALLOWED_DEPENDENCIES.containsKey(to) || to.equals("app") || to.equals("faults"));
+                && (ALLOWED_DEPENDENCIES.containsKey(to) || Set.of("app", "lab", "faults").contains(to));
         return !restricted
                 || from.equals(to)
                 || List.of(ALLOWED_DEPENDENCIES.get(from).split(" ", -1)).contains(to);

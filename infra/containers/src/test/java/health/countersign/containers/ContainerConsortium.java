@@ -48,7 +48,7 @@ final class ContainerConsortium implements AutoCloseable {
 
     private ContainerConsortium(Path directory) throws IOException {
         files = new ConsortiumFiles(directory);
-        folder = ConsortiumFolder.openOrCreate(files, Agreement.laptop());
+        folder = ConsortiumFolder.openOrCreate(files, Agreement.localExample());
     }
 
     /** Starts all containers and waits until they are ready. */

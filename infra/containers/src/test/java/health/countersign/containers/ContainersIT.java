@@ -2,12 +2,12 @@ package health.countersign.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.attack.ConsortiumClients;
-import health.countersign.app.attack.FhirSamples;
-import health.countersign.app.client.AcceptedChange;
-import health.countersign.app.demo.DemoSession;
 import health.countersign.client.Change;
 import health.countersign.domain.OrganizationId;
+import health.countersign.lab.attack.ConsortiumClients;
+import health.countersign.lab.attack.FhirSamples;
+import health.countersign.lab.client.AcceptedChange;
+import health.countersign.lab.demo.DemoSession;
 import health.countersign.processes.ExternalDependency;
 import health.countersign.processes.LongRunning;
 import java.nio.file.Path;

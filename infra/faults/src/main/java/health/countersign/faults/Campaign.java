@@ -1,8 +1,8 @@
 package health.countersign.faults;
 
+import health.countersign.faults.harness.ProgramClasses;
+import health.countersign.faults.harness.SystemUnderTest;
 import health.countersign.faults.judge.Violation;
-import health.countersign.faults.world.ProgramClasses;
-import health.countersign.faults.world.SystemUnderTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

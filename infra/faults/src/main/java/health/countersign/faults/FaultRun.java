@@ -1,9 +1,11 @@
 package health.countersign.faults;
 
-import health.countersign.app.attack.RoleAssignment;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.domain.OrganizationId;
 import health.countersign.faults.evidence.EvidenceCollector;
+import health.countersign.faults.harness.FaultInjector;
+import health.countersign.faults.harness.LossInjector;
+import health.countersign.faults.harness.SystemUnderTest;
 import health.countersign.faults.judge.InvariantChecker;
 import health.countersign.faults.judge.SignatureInvariants;
 import health.countersign.faults.judge.Violation;
@@ -17,9 +19,7 @@ import health.countersign.faults.load.Subscriber;
 import health.countersign.faults.plan.FaultPlan;
 import health.countersign.faults.plan.Loss;
 import health.countersign.faults.plan.PlannedFault;
-import health.countersign.faults.world.FaultInjector;
-import health.countersign.faults.world.LossInjector;
-import health.countersign.faults.world.SystemUnderTest;
+import health.countersign.lab.attack.RoleAssignment;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.URI;

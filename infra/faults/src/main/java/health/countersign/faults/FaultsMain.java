@@ -1,10 +1,10 @@
 package health.countersign.faults;
 
 import health.countersign.app.console.LogFile;
+import health.countersign.faults.harness.SystemUnderTest;
 import health.countersign.faults.judge.Violation;
 import health.countersign.faults.plan.FaultKind;
 import health.countersign.faults.plan.Loss;
-import health.countersign.faults.world.SystemUnderTest;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.EnumSet;

@@ -3,9 +3,9 @@ package health.countersign.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.CountersignMain;
+import health.countersign.faults.harness.ProgramClasses;
 import health.countersign.faults.judge.SignatureInvariants;
 import health.countersign.faults.judge.Violation;
-import health.countersign.faults.world.ProgramClasses;
 import health.countersign.processes.LongRunning;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package health.countersign.kubernetes;
 
-import health.countersign.app.attack.FhirSamples;
-import health.countersign.app.client.AcceptedChange;
-import health.countersign.app.client.MemberClients;
-import health.countersign.app.client.RetryingSender;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
+import health.countersign.lab.attack.FhirSamples;
+import health.countersign.lab.client.AcceptedChange;
+import health.countersign.lab.client.MemberClients;
+import health.countersign.lab.client.RetryingSender;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;

@@ -3,9 +3,9 @@ package health.countersign.lab;
 import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
+import health.countersign.lab.attack.ConsortiumClients;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

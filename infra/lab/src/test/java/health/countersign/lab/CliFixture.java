@@ -1,11 +1,11 @@
 package health.countersign.lab;
 
-import health.countersign.app.attack.ConsortiumClients;
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.console.LogFile;
 import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.demo.DemoSession;
-import health.countersign.app.laptop.LocalConsortium;
+import health.countersign.lab.attack.ConsortiumClients;
+import health.countersign.lab.demo.DemoSession;
+import health.countersign.lab.local.LocalConsortium;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -2,17 +2,17 @@ package health.countersign.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.attack.ConsortiumClients;
-import health.countersign.app.attack.FhirSamples;
-import health.countersign.app.client.AcceptedChange;
 import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.laptop.LocalConsortium;
-import health.countersign.app.laptop.LocalConsortiumSettings;
-import health.countersign.app.laptop.LocalPorts;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.domain.OrganizationId;
+import health.countersign.lab.attack.ConsortiumClients;
+import health.countersign.lab.attack.FhirSamples;
+import health.countersign.lab.client.AcceptedChange;
+import health.countersign.lab.local.LocalConsortium;
+import health.countersign.lab.local.LocalConsortiumSettings;
+import health.countersign.lab.local.LocalPorts;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.URI;
@@ -30,7 +30,7 @@ public final class ConsortiumFixtures {
 
     /** Starts the five default organizations in this JVM. */
     public static LocalConsortium startLocal(ConsortiumFiles files) {
-        return startLocal(files, Agreement.laptop());
+        return startLocal(files, Agreement.localExample());
     }
 
     public static LocalConsortium startLocal(ConsortiumFiles files, Agreement agreement) {

@@ -28,7 +28,7 @@ class CreateTopicsIT {
     @BeforeEach
     void start() throws Exception {
         broker = EmbeddedBroker.start(BrokerSettings.in(directory.resolve("kafka")));
-        ConsortiumFolder.openOrCreate(new ConsortiumFiles(directory), Agreement.laptop());
+        ConsortiumFolder.openOrCreate(new ConsortiumFiles(directory), Agreement.localExample());
     }
 
     @Test

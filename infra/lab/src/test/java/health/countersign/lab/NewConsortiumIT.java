@@ -2,8 +2,6 @@ package health.countersign.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.attack.ConsortiumClients;
-import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.consortium.Addresses;
@@ -14,6 +12,8 @@ import health.countersign.app.proof.CliPackVerifier;
 import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.app.proof.IndependentVerifier.VerifierOutput;
 import health.countersign.domain.OrganizationId;
+import health.countersign.lab.attack.ConsortiumClients;
+import health.countersign.lab.attack.FhirSamples;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package health.countersign.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.console.LogFile;
+import health.countersign.lab.attack.FhirSamples;
 import health.countersign.processes.ChildProgram;
 import health.countersign.processes.LongRunning;
 import java.io.IOException;

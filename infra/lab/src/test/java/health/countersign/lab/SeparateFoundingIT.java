@@ -3,11 +3,11 @@ package health.countersign.lab;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.cluster.ProgramProcess;
-import health.countersign.app.cluster.ProgramProcess.Program;
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.console.LogFile;
 import health.countersign.domain.OrganizationId;
+import health.countersign.lab.cluster.ProgramProcess;
+import health.countersign.lab.cluster.ProgramProcess.Program;
 import health.countersign.lab.run.AnyProgram;
 import health.countersign.platform.auth.LocalIssuer;
 import health.countersign.platform.operations.WallClock;

@@ -4,13 +4,13 @@ import static health.countersign.processes.Eventually.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.attack.ConsortiumClients;
-import health.countersign.app.client.AcceptedChange;
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.console.ExitCode;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
+import health.countersign.lab.attack.ConsortiumClients;
+import health.countersign.lab.client.AcceptedChange;
 import health.countersign.processes.LongRunning;
 import java.io.IOException;
 import java.io.InputStream;

@@ -10,7 +10,7 @@ import ca.uhn.fhir.rest.client.api.IGenericClient;
 import ca.uhn.fhir.rest.server.exceptions.BaseServerResponseException;
 import ca.uhn.fhir.rest.server.exceptions.PreconditionFailedException;
 import ca.uhn.fhir.util.BundleBuilder;
-import health.countersign.app.attack.FhirSamples;
+import health.countersign.lab.attack.FhirSamples;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

@@ -11,8 +11,6 @@ import health.countersign.app.consortium.LocalScopes;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.OrganizationFolder;
 import health.countersign.app.consortium.ProgramKind;
-import health.countersign.app.laptop.FirstAmendment;
-import health.countersign.app.laptop.LocalPorts;
 import health.countersign.billing.BillingRules;
 import health.countersign.consortium.keys.Agreement;
 import health.countersign.consortium.keys.ConsortiumFounding;
@@ -22,6 +20,8 @@ import health.countersign.embedded.broker.EmbeddedBroker;
 import health.countersign.embedded.ledger.EmbeddedLedgerNode;
 import health.countersign.embedded.ledger.LedgerSettings;
 import health.countersign.insurance.InsuranceRules;
+import health.countersign.lab.local.FirstAmendment;
+import health.countersign.lab.local.LocalPorts;
 import health.countersign.ledger.Ed25519;
 import health.countersign.medical.MedicalRules;
 import health.countersign.notification.NotificationSettings;
@@ -79,7 +79,7 @@ final class Organizations implements AutoCloseable {
                 List.of("127.0.0.1:" + ports.get(0)),
                 List.of(new LedgerAddress(
                         URI.create("http://127.0.0.1:" + ports.get(1)), URI.create("ws://127.0.0.1:" + ports.get(2)))));
-        ConsortiumFolder folder = ConsortiumFolder.openOrCreate(files, Agreement.laptop());
+        ConsortiumFolder folder = ConsortiumFolder.openOrCreate(files, Agreement.localExample());
         folder.write(endpoints, LocalPorts.anyFree());
         broker = EmbeddedBroker.start(BrokerSettings.in(files.kafka()).withPort(ports.get(0)));
         LedgerSettings node = new LedgerSettings(files.ledger(), ports.get(1), ports.get(2));

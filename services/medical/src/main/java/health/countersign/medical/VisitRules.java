@@ -1,13 +1,13 @@
 package health.countersign.medical;
 
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.TimeRange;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.CardState;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
 import health.countersign.rules.RuleSettings;
 import health.countersign.rules.resource.EntrySummary;
-import health.countersign.rules.resource.FhirReference;
-import health.countersign.rules.resource.TimeRange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -74,7 +74,7 @@ public record Agreement(
      * Returns the agreement for a consortium on a single machine: two hospitals, a clinic, a billing office and an
      * insurer.
      */
-    public static Agreement laptop() {
+    public static Agreement localExample() {
         List<Founder> founders = List.of(
                 Founder.of("billing-office", "Billing Office", "billing"),
                 Founder.of("clinic", "Clinic", "medical"),

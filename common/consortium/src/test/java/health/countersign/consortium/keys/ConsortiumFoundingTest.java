@@ -30,7 +30,7 @@ class ConsortiumFoundingTest {
     @BeforeEach
     void found() throws Exception {
         founding = new ConsortiumFounding(directory, ed25519);
-        result = founding.found(Agreement.laptop());
+        result = founding.found(Agreement.localExample());
     }
 
     @Test

@@ -32,7 +32,7 @@ class NewSectionKeysTest {
     @BeforeEach
     void generateKeys() throws Exception {
         founding = new ConsortiumFounding(directory, ed25519);
-        document = founding.found(Agreement.laptop()).consortium().document();
+        document = founding.found(Agreement.localExample()).consortium().document();
         newKeys = NewSectionKeys.generate(
                 Epoch.first(document),
                 card,

@@ -1,16 +1,16 @@
 package health.countersign.fhirapi.person;
 
-import static health.countersign.rules.resource.FieldPath.each;
+import static health.countersign.fhir.value.FieldPath.each;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FhirReference.Kind;
+import health.countersign.fhir.value.FieldPath;
+import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhirapi.person.PatientCandidates.Candidate;
 import health.countersign.fhirapi.response.CardReferenceCache;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.rules.resource.FhirReference;
-import health.countersign.rules.resource.FhirReference.Kind;
-import health.countersign.rules.resource.FieldPath;
-import health.countersign.rules.resource.FoundReference;
 import health.countersign.rules.rule.ReferenceRules;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.ArrayList;

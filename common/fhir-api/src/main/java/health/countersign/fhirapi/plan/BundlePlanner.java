@@ -2,6 +2,7 @@ package health.countersign.fhirapi.plan;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.person.ReferenceCanonicalizer;
 import health.countersign.fhirapi.person.ReferenceCanonicalizer.Target;
 import health.countersign.fhirapi.person.SubjectCardResolver;
@@ -22,7 +23,6 @@ import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
-import health.countersign.rules.resource.FhirReference;
 import health.countersign.store.engine.Session;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;

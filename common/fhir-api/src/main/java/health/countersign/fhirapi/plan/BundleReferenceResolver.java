@@ -1,8 +1,8 @@
 package health.countersign.fhirapi.plan;
 
+import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
-import health.countersign.rules.resource.FhirReference;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package health.countersign.fhirapi.plan;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.Section;
-import health.countersign.rules.resource.FhirReference;
-import health.countersign.rules.resource.FoundReference;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FoundReference;
 import health.countersign.rules.resource.SectionTable;
 import health.countersign.store.content.Content;
 import java.util.ArrayList;

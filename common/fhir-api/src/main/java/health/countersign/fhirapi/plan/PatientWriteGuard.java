@@ -2,6 +2,7 @@ package health.countersign.fhirapi.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.person.PatientCandidates;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
@@ -13,7 +14,6 @@ import health.countersign.platform.auth.FhirAccess;
 import health.countersign.platform.auth.Permission;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.rules.resource.FhirReference;
 import health.countersign.rules.rule.ReferenceRules;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;

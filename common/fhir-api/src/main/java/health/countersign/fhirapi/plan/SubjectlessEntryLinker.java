@@ -1,8 +1,8 @@
 package health.countersign.fhirapi.plan;
 
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhirapi.plan.BundleCardResolver.Item;
-import health.countersign.rules.resource.FhirReference;
-import health.countersign.rules.resource.FoundReference;
 import health.countersign.rules.rule.ReferenceRules;
 import java.util.ArrayDeque;
 import java.util.Collection;

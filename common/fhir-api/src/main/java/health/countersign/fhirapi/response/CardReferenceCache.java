@@ -2,7 +2,7 @@ package health.countersign.fhirapi.response;
 
 import health.countersign.domain.CardId;
 import health.countersign.fhir.search.Criterion;
-import health.countersign.rules.resource.FhirReference;
+import health.countersign.fhir.value.FhirReference;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.StoredResource;
 import java.util.HashMap;

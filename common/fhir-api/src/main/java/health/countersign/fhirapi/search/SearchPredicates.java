@@ -5,7 +5,7 @@ import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.SearchParamType;
 import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchValueSyntax;
-import health.countersign.rules.resource.FhirReference;
+import health.countersign.fhir.value.FhirReference;
 import health.countersign.store.entry.JoinedCards;
 import health.countersign.store.entry.ResourceIndex;
 import health.countersign.store.entry.ResourceRepository;

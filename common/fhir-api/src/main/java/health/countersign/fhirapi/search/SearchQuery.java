@@ -1,6 +1,6 @@
 package health.countersign.fhirapi.search;
 
-import static health.countersign.rules.resource.FhirReference.urlDecode;
+import static health.countersign.fhir.value.FhirReference.urlDecode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import health.countersign.fhir.search.ChainedParameter;

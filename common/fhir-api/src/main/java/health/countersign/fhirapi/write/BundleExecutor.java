@@ -19,7 +19,7 @@ import health.countersign.fhirapi.response.Issue;
 import health.countersign.fhirapi.response.Renderer;
 import health.countersign.fhirapi.response.WrittenVersion;
 import health.countersign.fhirapi.write.FhirWriter.Deadlines;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.SequentialFutures;

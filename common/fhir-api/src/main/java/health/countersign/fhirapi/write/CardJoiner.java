@@ -2,9 +2,9 @@ package health.countersign.fhirapi.write;
 
 import health.countersign.fhirapi.write.DuplicateCardFinder.Link;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.PeriodicTasks;
-import health.countersign.member.identity.StoreExecutor;
 import health.countersign.member.link.ConsentCopier;
+import health.countersign.member.runtime.PeriodicTasks;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.ProblemException;

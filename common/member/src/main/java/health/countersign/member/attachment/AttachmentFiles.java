@@ -2,7 +2,7 @@ package health.countersign.member.attachment;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Digest;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;

@@ -1,16 +1,16 @@
 package health.countersign.member.citation;
 
-import static health.countersign.rules.resource.FhirReference.urlDecode;
-import static health.countersign.rules.resource.FieldPath.each;
+import static health.countersign.fhir.value.FhirReference.urlDecode;
+import static health.countersign.fhir.value.FieldPath.each;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FieldPath;
 import health.countersign.member.card.HistoryAccessPolicy;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.rules.resource.FhirReference;
-import health.countersign.rules.resource.FieldPath;
 import health.countersign.store.engine.Session;
 import health.countersign.store.entry.JoinedCards;
 import health.countersign.store.entry.ResourceIndex;

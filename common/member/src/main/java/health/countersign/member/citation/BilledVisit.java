@@ -1,8 +1,8 @@
 package health.countersign.member.citation;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.rules.resource.FhirReference;
-import health.countersign.rules.resource.FoundReference;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FoundReference;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;

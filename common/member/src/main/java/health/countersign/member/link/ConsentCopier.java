@@ -2,7 +2,7 @@ package health.countersign.member.link;
 
 import health.countersign.domain.CardId;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.SequentialFutures;

@@ -5,7 +5,7 @@ import health.countersign.domain.LaneState;
 import health.countersign.domain.Proposal;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.UnsignedTransaction;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.store.engine.Session;
 import io.vertx.core.Future;
 import java.util.Collection;

@@ -17,7 +17,7 @@ import health.countersign.domain.Seal;
 import health.countersign.ledger.EpochContext;
 import health.countersign.ledger.UnsignedTransaction;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.RecordBatch;

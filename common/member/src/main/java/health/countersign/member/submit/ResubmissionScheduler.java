@@ -2,8 +2,8 @@ package health.countersign.member.submit;
 
 import health.countersign.domain.Backoff;
 import health.countersign.domain.ChangeId;
-import health.countersign.member.identity.PeriodicTasks;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.PeriodicTasks;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.store.proposal.ResubmissionTable;
 import health.countersign.store.proposal.ResubmissionTable.FailedProposal;
 import io.vertx.core.Future;

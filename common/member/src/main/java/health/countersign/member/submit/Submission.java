@@ -9,7 +9,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.LeafField;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
-import health.countersign.rules.resource.FhirReference;
+import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.SectionTable;
 import health.countersign.store.content.Content;
 import java.time.Duration;

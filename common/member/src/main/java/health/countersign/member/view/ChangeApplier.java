@@ -5,7 +5,7 @@ import health.countersign.domain.Proposal;
 import health.countersign.member.card.ConsentAccessUpdater;
 import health.countersign.member.card.EntryMaterializer;
 import health.countersign.member.card.HandoverApplier;
-import health.countersign.member.erase.ErasureHolders;
+import health.countersign.member.erasure.ErasureHolders;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.Session;
 import health.countersign.store.ledger.CardTable;

@@ -4,7 +4,7 @@ import health.countersign.ledger.LaneFollower;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.UnsupportedTransactionException;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.identity.MemberContext;
+import health.countersign.member.runtime.MemberContext;
 import health.countersign.member.seal.AppliedLanes;
 import health.countersign.member.seal.SealHandler;
 import health.countersign.store.engine.Session;

@@ -14,7 +14,7 @@ import health.countersign.domain.Rejection;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.UnsatisfiablePolicyException;
 import health.countersign.member.card.RefusalReason;
-import health.countersign.member.erase.LinkedErasures;
+import health.countersign.member.erasure.LinkedErasures;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.Erasures;
 import health.countersign.store.engine.Session;

@@ -1,7 +1,7 @@
 package health.countersign.member.view;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.store.InitialSyncState;
 import health.countersign.store.audit.AuditLogContinuityCheck;
 import io.vertx.core.Future;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.Digest;
 import health.countersign.member.InMemoryConsortium;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.store.entry.OrphanFileTable;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;

@@ -10,7 +10,7 @@ import health.countersign.domain.Citation;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import io.vertx.core.Vertx;
 import java.util.List;

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EnforceableConsentTest {
 
     private static final Optional<Amendment> AMENDED = Optional.of(new Amendment(
-            Agreement.laptop()
+            Agreement.localExample()
                     .document(new LedgerConsortiumFixture("laptop")
                             .consortium()
                             .document()

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.LedgerPosition;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.identity.StoreExecutor;
+import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.view.ReadModelReadiness.State;
 import health.countersign.store.Database;
 import health.countersign.store.InitialSyncState;

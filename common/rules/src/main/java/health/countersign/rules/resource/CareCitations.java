@@ -1,6 +1,7 @@
 package health.countersign.rules.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.FoundReference;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,6 +1,7 @@
 package health.countersign.rules.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.FhirReference;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

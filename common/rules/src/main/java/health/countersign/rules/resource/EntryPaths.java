@@ -1,5 +1,6 @@
 package health.countersign.rules.resource;
 
+import health.countersign.fhir.value.FieldPath;
 import java.util.Map;
 import java.util.stream.Collectors;
 

@@ -2,6 +2,8 @@ package health.countersign.rules.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.ChangeId;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FieldPath;
 import java.util.Optional;
 import java.util.stream.Stream;
 

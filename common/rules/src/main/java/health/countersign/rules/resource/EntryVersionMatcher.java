@@ -1,6 +1,9 @@
 package health.countersign.rules.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.FieldPath;
+import health.countersign.fhir.value.Identifier;
+import health.countersign.fhir.value.TimeRange;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;

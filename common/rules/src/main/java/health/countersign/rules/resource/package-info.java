@@ -1,2 +1,2 @@
-/** Reads FHIR resources for the rules: paths, references, amounts, times, and the section of each type. */
+/** What a FHIR resource means to Countersign: its section, its summary, its citations and its consent terms. */
 package health.countersign.rules.resource;

@@ -3,10 +3,10 @@ package health.countersign.rules.rule;
 import static health.countersign.rules.ReviewRule.perEntry;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.FieldPath;
+import health.countersign.fhir.value.Money;
 import health.countersign.rules.ReviewRule;
 import health.countersign.rules.RuleSettings;
-import health.countersign.rules.resource.FieldPath;
-import health.countersign.rules.resource.Money;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package health.countersign.rules.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.Identifier;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.CardState;
 import health.countersign.rules.ProposedChange;
-import health.countersign.rules.resource.FhirReference;
-import health.countersign.rules.resource.Identifier;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -3,14 +3,14 @@ package health.countersign.rules.rule;
 import static health.countersign.rules.ReviewRule.perEntry;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.FieldPath;
+import health.countersign.fhir.value.FoundReference;
+import health.countersign.fhir.value.Money;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.CardState;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
 import health.countersign.rules.RuleSettings;
-import health.countersign.rules.resource.FieldPath;
-import health.countersign.rules.resource.FoundReference;
-import health.countersign.rules.resource.Money;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

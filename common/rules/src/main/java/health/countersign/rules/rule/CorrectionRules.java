@@ -2,10 +2,10 @@ package health.countersign.rules.rule;
 
 import static health.countersign.rules.ReviewRule.perEntry;
 
+import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.CardState;
 import health.countersign.rules.ReviewRule;
-import health.countersign.rules.resource.FhirReference;
 import java.util.stream.Stream;
 
 /** Rules that check that a correction specifies the version that it corrects. */

@@ -2,10 +2,10 @@ package health.countersign.rules.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FieldPath;
+import health.countersign.fhir.value.Money;
 import health.countersign.rules.CardEntry;
-import health.countersign.rules.resource.FhirReference;
-import health.countersign.rules.resource.FieldPath;
-import health.countersign.rules.resource.Money;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -3,14 +3,14 @@ package health.countersign.rules.rule;
 import static health.countersign.rules.ReviewRule.perEntry;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.FieldPath;
+import health.countersign.fhir.value.Money;
+import health.countersign.fhir.value.TimeRange;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.CardState;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
 import health.countersign.rules.RuleSettings;
-import health.countersign.rules.resource.FieldPath;
-import health.countersign.rules.resource.Money;
-import health.countersign.rules.resource.TimeRange;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;

@@ -4,14 +4,14 @@ import static health.countersign.rules.ReviewRule.perEntry;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Section;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FhirReference.Kind;
+import health.countersign.fhir.value.FieldPath;
+import health.countersign.fhir.value.FoundReference;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.CardState;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
-import health.countersign.rules.resource.FhirReference;
-import health.countersign.rules.resource.FhirReference.Kind;
-import health.countersign.rules.resource.FieldPath;
-import health.countersign.rules.resource.FoundReference;
 import health.countersign.rules.resource.SectionTable;
 import java.util.HashMap;
 import java.util.Map;

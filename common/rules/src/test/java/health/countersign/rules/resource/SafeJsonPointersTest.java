@@ -2,6 +2,7 @@ package health.countersign.rules.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.fhir.value.SafeJsonPointers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -15,7 +15,7 @@ import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.emergency.EmergencyAccess;
-import health.countersign.member.erase.LinkedErasures;
+import health.countersign.member.erasure.LinkedErasures;
 import health.countersign.member.link.IdentityDecisions;
 import health.countersign.member.link.LinkedHandovers;
 import health.countersign.member.submit.HandoverReader;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.rules.resource.FhirReference;
+import health.countersign.fhir.value.FhirReference;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package health.countersign.store.erased;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.Identifier;
 import health.countersign.rules.resource.EntryPaths;
-import health.countersign.rules.resource.FhirReference;
-import health.countersign.rules.resource.Identifier;
 import health.countersign.rules.resource.SectionTable;
 import health.countersign.store.content.Attachment;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package health.countersign.store.erased;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.rules.resource.FhirReference;
-import health.countersign.rules.resource.FieldPath;
-import health.countersign.rules.resource.Identifier;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FieldPath;
+import health.countersign.fhir.value.Identifier;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;

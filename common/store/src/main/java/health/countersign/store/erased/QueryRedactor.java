@@ -2,8 +2,8 @@ package health.countersign.store.erased;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.fhir.value.Identifier;
 import health.countersign.platform.http.PurposeOfUse;
-import health.countersign.rules.resource.Identifier;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.audit.Redactions;
 import java.net.URLDecoder;

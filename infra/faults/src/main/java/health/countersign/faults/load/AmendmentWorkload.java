@@ -18,7 +18,7 @@ import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionTerms;
 import health.countersign.domain.StrictObjectReader;
-import health.countersign.faults.world.SystemUnderTest;
+import health.countersign.faults.harness.SystemUnderTest;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
 import health.countersign.ledger.Ed25519;

@@ -1,10 +1,10 @@
 package health.countersign.faults.load;
 
-import health.countersign.app.attack.FhirSamples;
-import health.countersign.app.client.AcceptedChange;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
+import health.countersign.lab.attack.FhirSamples;
+import health.countersign.lab.client.AcceptedChange;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,13 +1,13 @@
 package health.countersign.faults.load;
 
-import health.countersign.app.attack.FhirSamples;
-import health.countersign.app.client.AcceptedChange;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
+import health.countersign.faults.harness.Traffic;
 import health.countersign.faults.plan.Loss;
-import health.countersign.faults.world.Traffic;
+import health.countersign.lab.attack.FhirSamples;
+import health.countersign.lab.client.AcceptedChange;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

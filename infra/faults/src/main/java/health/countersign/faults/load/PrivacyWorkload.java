@@ -1,8 +1,8 @@
 package health.countersign.faults.load;
 
-import health.countersign.app.attack.FhirSamples;
 import health.countersign.client.Change;
 import health.countersign.domain.OrganizationId;
+import health.countersign.lab.attack.FhirSamples;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;

@@ -1,7 +1,5 @@
 package health.countersign.faults.load;
 
-import health.countersign.app.client.Tokens;
-import health.countersign.app.cluster.ConsortiumProcesses.RunningProcess;
 import health.countersign.app.consortium.LocalScopes;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.app.consortium.ProgramKind;
@@ -9,7 +7,9 @@ import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
-import health.countersign.faults.world.SystemUnderTest;
+import health.countersign.faults.harness.SystemUnderTest;
+import health.countersign.lab.client.Tokens;
+import health.countersign.lab.cluster.ConsortiumProcesses.RunningProcess;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package health.countersign.lab.command;
 
-import health.countersign.app.cluster.LocalCluster;
 import health.countersign.app.command.option.CommandGroup;
 import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.ShellCommand;
+import health.countersign.lab.cluster.LocalCluster;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

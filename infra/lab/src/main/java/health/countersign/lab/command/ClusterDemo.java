@@ -1,17 +1,17 @@
 package health.countersign.lab.command;
 
-import health.countersign.app.cluster.ClusterConsortium;
-import health.countersign.app.cluster.ConsortiumProcesses;
-import health.countersign.app.cluster.LocalCluster;
 import health.countersign.app.console.Console;
 import health.countersign.app.consortium.Addresses;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.app.demo.DemoRun;
-import health.countersign.app.demo.DemoSettings;
-import health.countersign.app.laptop.LocalPorts;
-import health.countersign.app.laptop.RunningConsortium;
 import health.countersign.consortium.keys.Agreement;
+import health.countersign.lab.cluster.ClusterConsortium;
+import health.countersign.lab.cluster.ConsortiumProcesses;
+import health.countersign.lab.cluster.LocalCluster;
+import health.countersign.lab.demo.DemoRun;
+import health.countersign.lab.demo.DemoSettings;
+import health.countersign.lab.local.LocalPorts;
+import health.countersign.lab.local.RunningConsortium;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -65,7 +65,7 @@ final class ClusterDemo {
     private boolean runOn(DemoRun run, LocalCluster cluster, Runnable halfWay) throws Exception {
         ProgramPorts ports = LocalPorts.anyFree();
         ClusterConsortium consortium = ClusterConsortium.prepare(
-                cluster, files, Agreement.laptop(), ports, step -> console.note("prepared " + step));
+                cluster, files, Agreement.localExample(), ports, step -> console.note("prepared " + step));
         programs.start(consortium.folder(), ports, program -> console.note("started " + program));
         console.line("%d programs are running, each in its own process; logs in %s"
                 .formatted(programs.running().size(), files.log().getParent()));

@@ -1,9 +1,9 @@
 package health.countersign.lab.command;
 
-import health.countersign.app.cluster.ClusterSize;
-import health.countersign.app.cluster.LocalCluster;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
+import health.countersign.lab.cluster.ClusterSize;
+import health.countersign.lab.cluster.LocalCluster;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 

@@ -6,13 +6,13 @@ import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.LogFile;
 import health.countersign.app.consortium.ConsortiumFiles;
-import health.countersign.app.demo.DemoRun;
-import health.countersign.app.demo.DemoSettings;
-import health.countersign.app.laptop.LocalConsortium;
-import health.countersign.app.laptop.LocalConsortiumSettings;
-import health.countersign.app.laptop.LocalPorts;
 import health.countersign.app.records.FhirFileReader;
 import health.countersign.consortium.keys.Agreement;
+import health.countersign.lab.demo.DemoRun;
+import health.countersign.lab.demo.DemoSettings;
+import health.countersign.lab.local.LocalConsortium;
+import health.countersign.lab.local.LocalConsortiumSettings;
+import health.countersign.lab.local.LocalPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -150,7 +150,7 @@ public final class DemoCommand extends ConsoleCommand {
         LogFile.logTo(files.log(), parent.verbose());
         // One attack needs a second lane, to which its card does not belong.
         LocalConsortiumSettings settings = new LocalConsortiumSettings(
-                files, LocalPorts.free(), Agreement.laptop().withLanes(2));
+                files, LocalPorts.free(), Agreement.localExample().withLanes(2));
         console.line("running one broker and one ledger node in this JVM;"
                 + " use 'demo --cluster' for real BigchainDB, a Kafka cluster and PostgreSQL");
         try (LocalConsortium local = StartupReporter.start(console, settings)) {

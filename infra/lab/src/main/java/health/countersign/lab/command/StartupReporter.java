@@ -1,8 +1,8 @@
 package health.countersign.lab.command;
 
 import health.countersign.app.console.Console;
-import health.countersign.app.laptop.LocalConsortium;
-import health.countersign.app.laptop.LocalConsortiumSettings;
+import health.countersign.lab.local.LocalConsortium;
+import health.countersign.lab.local.LocalConsortiumSettings;
 
 /** Starts a local consortium and reports the progress on the console. */
 final class StartupReporter {

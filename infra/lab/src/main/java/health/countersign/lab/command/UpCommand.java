@@ -1,6 +1,5 @@
 package health.countersign.lab.command;
 
-import health.countersign.app.cluster.ReplicaCounts;
 import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.command.option.DirectoryOption;
 import health.countersign.app.console.CommandFailure;
@@ -11,13 +10,14 @@ import health.countersign.app.console.ShellCommand;
 import health.countersign.app.consortium.Addresses;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.GatewayFolder;
-import health.countersign.app.laptop.FirstAmendment;
-import health.countersign.app.laptop.Gateways;
-import health.countersign.app.laptop.LocalConsortium;
-import health.countersign.app.laptop.LocalConsortiumSettings;
-import health.countersign.app.laptop.LocalPorts;
 import health.countersign.consortium.founding.AgreementFile;
 import health.countersign.consortium.keys.Agreement;
+import health.countersign.lab.cluster.ReplicaCounts;
+import health.countersign.lab.local.FirstAmendment;
+import health.countersign.lab.local.Gateways;
+import health.countersign.lab.local.LocalConsortium;
+import health.countersign.lab.local.LocalConsortiumSettings;
+import health.countersign.lab.local.LocalPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,7 +128,7 @@ public final class UpCommand extends ConsoleCommand {
     @Override
     protected int run(Console console) throws Exception {
         boolean separate = processes || copies != 1 || cluster != null;
-        Agreement defaults = separate ? Agreement.laptop() : Agreement.laptop().withLanes(1);
+        Agreement defaults = separate ? Agreement.localExample() : Agreement.localExample().withLanes(1);
         Agreement founders = agreement == null ? defaults : AgreementFile.read(agreement);
         ShutdownSignal stop = new ShutdownSignal();
         try {

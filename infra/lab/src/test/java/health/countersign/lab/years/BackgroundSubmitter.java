@@ -2,7 +2,7 @@ package health.countersign.lab.years;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.attack.FhirSamples;
+import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.years.MemberApiDriver.Card;
 import health.countersign.lab.years.MemberApiDriver.ServiceResponse;
 import io.vertx.core.json.JsonObject;

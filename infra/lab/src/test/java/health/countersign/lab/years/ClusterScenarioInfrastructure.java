@@ -1,10 +1,10 @@
 package health.countersign.lab.years;
 
-import health.countersign.app.cluster.ClusterSize;
-import health.countersign.app.cluster.LocalCluster;
 import health.countersign.bigchaindb.BigchainDbNetwork;
 import health.countersign.bigchaindb.NodePrograms;
 import health.countersign.kafka.KafkaCluster;
+import health.countersign.lab.cluster.ClusterSize;
+import health.countersign.lab.cluster.LocalCluster;
 import health.countersign.platform.access.Principal;
 import health.countersign.processes.ExternalDependency;
 import health.countersign.validator.stream.BatchPacingSettings;

@@ -4,11 +4,11 @@ import static health.countersign.platform.http.JsonText.objectAt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.command.CommandResult;
-import health.countersign.app.leak.CanaryScanner;
 import health.countersign.client.Change;
 import health.countersign.domain.Wrap;
+import health.countersign.lab.attack.FhirSamples;
+import health.countersign.lab.leak.CanaryScanner;
 import health.countersign.lab.years.MemberApiDriver.Card;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package health.countersign.lab.years;
 
-import health.countersign.app.cluster.ProgramProcess;
-import health.countersign.app.cluster.ProgramProcess.Program;
+import health.countersign.lab.cluster.ProgramProcess;
+import health.countersign.lab.cluster.ProgramProcess.Program;
 import health.countersign.lab.run.AnyProgram;
 import health.countersign.platform.access.Principal;
 import health.countersign.processes.FreePorts;

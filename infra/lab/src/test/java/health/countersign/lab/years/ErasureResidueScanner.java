@@ -2,12 +2,12 @@ package health.countersign.lab.years;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.leak.CanaryScanner;
 import health.countersign.consortium.keys.WrappingKey;
 import health.countersign.domain.Base64Url;
 import health.countersign.domain.Event;
 import health.countersign.domain.Section;
 import health.countersign.domain.Wrap;
+import health.countersign.lab.leak.CanaryScanner;
 import health.countersign.lab.run.AnyProgram;
 import health.countersign.lab.years.MemberApiDriver.Card;
 import health.countersign.platform.log.EventCodec;

@@ -4,12 +4,12 @@ import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.consortium.ConsortiumFiles;
 import health.countersign.app.consortium.LocalScopes;
 import health.countersign.app.consortium.LocalTokens;
 import health.countersign.client.Change;
 import health.countersign.domain.OrganizationId;
+import health.countersign.lab.attack.FhirSamples;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

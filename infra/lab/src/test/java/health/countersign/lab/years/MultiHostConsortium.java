@@ -4,9 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import health.countersign.app.cluster.ProgramProcess;
-import health.countersign.app.cluster.ProgramProcess.Program;
 import health.countersign.app.command.CommandResult;
+import health.countersign.lab.cluster.ProgramProcess;
+import health.countersign.lab.cluster.ProgramProcess.Program;
 import health.countersign.lab.run.AnyProgram;
 import health.countersign.platform.access.Principal;
 import health.countersign.processes.FreePorts;

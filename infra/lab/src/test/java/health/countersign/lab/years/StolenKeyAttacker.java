@@ -1,6 +1,5 @@
 package health.countersign.lab.years;
 
-import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.client.Blocking;
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.consortium.keys.PrivateFiles;
@@ -8,6 +7,7 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
+import health.countersign.lab.attack.FhirSamples;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.card.ParsedEntryCache;

@@ -4,10 +4,10 @@ import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.attack.FhirSamples;
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.console.LogFile;
 import health.countersign.app.proof.IndependentVerifier;
+import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.run.AnyProgram;
 import health.countersign.lab.years.MemberApiDriver.Card;
 import health.countersign.processes.LongRunning;

@@ -2,7 +2,7 @@ package health.countersign.app.records;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
-import health.countersign.rules.resource.FoundReference;
+import health.countersign.fhir.value.FoundReference;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

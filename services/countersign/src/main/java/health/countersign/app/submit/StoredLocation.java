@@ -1,7 +1,7 @@
 package health.countersign.app.submit;
 
 import health.countersign.domain.CardId;
-import health.countersign.rules.resource.FhirReference;
+import health.countersign.fhir.value.FhirReference;
 import health.countersign.store.entry.ResourceIndex;
 import java.util.Optional;
 

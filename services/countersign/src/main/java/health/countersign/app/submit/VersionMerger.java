@@ -2,9 +2,9 @@ package health.countersign.app.submit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.identity.PatientUpdates;
+import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.EntryVersionMatcher;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.rules.resource.FhirReference;
 import health.countersign.rules.rule.ReferenceRules;
 import java.util.ArrayList;
 import java.util.Comparator;

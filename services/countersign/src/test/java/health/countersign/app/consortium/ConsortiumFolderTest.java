@@ -53,7 +53,7 @@ class ConsortiumFolderTest {
     @BeforeEach
     void createConsortium() throws IOException {
         files = new ConsortiumFiles(directory.resolve("data"));
-        folder = ConsortiumFolder.openOrCreate(files, Agreement.laptop());
+        folder = ConsortiumFolder.openOrCreate(files, Agreement.localExample());
         folder.write(ENDPOINTS, ProgramPorts.from(ProgramPorts.DEFAULT_PORT));
     }
 
@@ -213,7 +213,7 @@ class ConsortiumFolderTest {
                         Files.readAllBytes(
                                 files.keys(new OrganizationId("clinic")).resolve("seal.key")));
 
-        ConsortiumFolder.openOrCreate(files, Agreement.laptop()).write(ENDPOINTS, ProgramPorts.from(20_000));
+        ConsortiumFolder.openOrCreate(files, Agreement.localExample()).write(ENDPOINTS, ProgramPorts.from(20_000));
 
         assertThat(Files.readAllBytes(files.consortium())).isEqualTo(before.get("document"));
         assertThat(Files.readAllBytes(files.genesis())).isEqualTo(before.get("genesis"));
@@ -228,7 +228,7 @@ class ConsortiumFolderTest {
         Map<Path, String> before = contents(files.directory());
 
         assertThatThrownBy(() ->
-                        ConsortiumFolder.openOrCreate(files, Agreement.laptop().withLanes(1)))
+                        ConsortiumFolder.openOrCreate(files, Agreement.localExample().withLanes(1)))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContainingAll("no consortium.json", "organizations, offline", "restore consortium.json from")
                 .hasMessageContaining(files.organization(new OrganizationId("billing-office"))
@@ -245,7 +245,7 @@ class ConsortiumFolderTest {
         Files.createDirectories(key.getParent());
         Files.writeString(key, "the only one");
 
-        assertThatThrownBy(() -> ConsortiumFolder.openOrCreate(new ConsortiumFiles(alone), Agreement.laptop()))
+        assertThatThrownBy(() -> ConsortiumFolder.openOrCreate(new ConsortiumFiles(alone), Agreement.localExample()))
                 .hasMessageContaining("move these files elsewhere");
 
         assertThat(contents(alone)).containsOnlyKeys(key);
@@ -260,7 +260,7 @@ class ConsortiumFolderTest {
         Files.writeString(note, "mine");
         Files.writeString(leftover, "of nobody");
 
-        ConsortiumFolder.openOrCreate(new ConsortiumFiles(mixed), Agreement.laptop())
+        ConsortiumFolder.openOrCreate(new ConsortiumFiles(mixed), Agreement.localExample())
                 .write(ENDPOINTS, ProgramPorts.from(9000));
 
         assertThat(contents(mixed)).containsEntry(note, "mine").containsEntry(leftover, "of nobody");
@@ -275,7 +275,7 @@ class ConsortiumFolderTest {
         Files.move(files.organization(CLINIC), directory.resolve("elsewhere"));
         Map<Path, String> before = contents(files.directory());
 
-        assertThatThrownBy(() -> ConsortiumFolder.openOrCreate(files, Agreement.laptop()))
+        assertThatThrownBy(() -> ConsortiumFolder.openOrCreate(files, Agreement.localExample()))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining(files.keys(CLINIC).toString());
 

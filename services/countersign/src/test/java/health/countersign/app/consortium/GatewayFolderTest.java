@@ -32,7 +32,7 @@ class GatewayFolderTest {
         ConsortiumFiles files = new ConsortiumFiles(directory);
         InfrastructureEndpoints.LedgerAddress ledger =
                 new InfrastructureEndpoints.LedgerAddress(URI.create("http://node:9984"), URI.create("ws://node:9985"));
-        ConsortiumFolder.openOrCreate(files, Agreement.laptop())
+        ConsortiumFolder.openOrCreate(files, Agreement.localExample())
                 .write(
                         InfrastructureEndpoints.plain(List.of("k:9092"), List.of(ledger)),
                         ProgramPorts.from(ProgramPorts.DEFAULT_PORT));

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.value.FoundReference;
 import health.countersign.processes.Samples;
 import health.countersign.rules.InMemoryCardState;
 import health.countersign.rules.resource.CareCitations;
 import health.countersign.rules.resource.EntrySummary;
 import health.countersign.rules.resource.FhirJson;
-import health.countersign.rules.resource.FoundReference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package health.countersign.notification.log;
 import health.countersign.notification.event.LifecycleTopics;
 import health.countersign.notification.event.PositionedNotification;
 import health.countersign.notification.event.VerifiedEvent;
-import health.countersign.notification.story.LaneEventSequencer;
+import health.countersign.notification.ordering.LaneEventSequencer;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.EventReader;
 import health.countersign.platform.log.LaneHandler;

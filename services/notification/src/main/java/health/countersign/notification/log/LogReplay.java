@@ -2,7 +2,7 @@ package health.countersign.notification.log;
 
 import health.countersign.notification.cursor.SubscriptionPosition;
 import health.countersign.notification.event.PositionedNotification;
-import health.countersign.notification.story.LaneEventSequencer;
+import health.countersign.notification.ordering.LaneEventSequencer;
 import health.countersign.platform.log.EventReader;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;

@@ -60,7 +60,7 @@ final class InitCommand extends FoundingStep {
 
     @Override
     int execute(Console console) throws IOException {
-        Agreement founders = agreement == null ? Agreement.laptop() : AgreementFile.read(agreement);
+        Agreement founders = agreement == null ? Agreement.localExample() : AgreementFile.read(agreement);
         ConsortiumFiles files = new ConsortiumFiles(directory);
         ProgramPorts localPorts = settings.ports(ConsortiumFolder.size(files, founders));
         ProgramPorts ports = services == null ? localPorts : localPorts.servicesAt(services);

@@ -1,0 +1,34 @@
+package health.countersign.member.amendment;
+
+import health.countersign.domain.Backoff;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Backoff schedule for requesting a lane's epoch: immediately at first, then with doubling delays. Each request
+ * contains the whole amendment, and the validator must read all of them before it reaches the seals that follow.
+ */
+final class EpochRequestBackoff {
+
+    private static final Backoff TICKS = Backoff.doubling(1, 8);
+
+    private record LastRequest(long version, long due, long pause) {}
+
+    private final Map<Integer, LastRequest> lanes = new HashMap<>();
+
+    /**
+     * Returns whether a request is due and, if so, records it.
+     *
+     * @param tick the current time, in units of the initial delay
+     */
+    boolean isDue(int lane, long version, long tick) {
+        LastRequest last = lanes.get(lane);
+        boolean isRetry = last != null && last.version() == version;
+        if (isRetry && tick < last.due()) {
+            return false;
+        }
+        long pause = isRetry ? TICKS.next(last.pause()) : TICKS.initial();
+        lanes.put(lane, new LastRequest(version, tick + pause, pause));
+        return true;
+    }
+}

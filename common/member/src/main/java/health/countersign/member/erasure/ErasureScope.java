@@ -1,0 +1,48 @@
+package health.countersign.member.erasure;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Section;
+import health.countersign.member.link.IdentityWarning;
+import health.countersign.member.link.IdentityWarnings;
+import health.countersign.store.engine.Session;
+import health.countersign.store.entry.JoinedCards;
+import health.countersign.store.erased.ErasureScopeTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The cards that the erasure of one card must cover, as far as this organization knows them.
+ *
+ * @param cards the card and its undisputed linked cards
+ * @param warnings the codes of the {@link IdentityWarning}s that point to further cards, which are not covered
+ */
+record ErasureScope(SortedSet<CardId> cards, List<String> warnings) {
+
+    /** @param section {@link Section#IDENTITY} for the whole card */
+    static ErasureScope of(Session session, CardId card, Section section) {
+        SortedSet<CardId> cards =
+                new TreeSet<>(new JoinedCards(session).person(card).undisputed());
+        Optional<ErasureScope> earlier = section == Section.IDENTITY ? stored(session, card) : Optional.empty();
+        earlier.ifPresent(scope -> cards.addAll(scope.cards));
+        return new ErasureScope(
+                cards, earlier.map(ErasureScope::warnings).orElseGet(() -> currentWarnings(session, card)));
+    }
+
+    private static List<String> currentWarnings(Session session, CardId card) {
+        return new IdentityWarnings(session)
+                .of(List.of(card)).stream().map(IdentityWarning::code).toList();
+    }
+
+    /** Stores the scope for each of its cards, before the erasure of one of them deletes their links. */
+    void store(Session session) {
+        new ErasureScopeTable(session).put(new ErasureScopeTable.Scope(List.copyOf(cards), warnings));
+    }
+
+    private static Optional<ErasureScope> stored(Session session, CardId card) {
+        return new ErasureScopeTable(session)
+                .find(card)
+                .map(scope -> new ErasureScope(new TreeSet<>(scope.cards()), scope.warnings()));
+    }
+}

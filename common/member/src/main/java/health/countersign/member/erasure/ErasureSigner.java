@@ -1,0 +1,216 @@
+package health.countersign.member.erasure;
+
+import health.countersign.consortium.keys.OrganizationKeys;
+import health.countersign.domain.Basis;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.ConsortiumVersion;
+import health.countersign.domain.ContentReference;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Erasure;
+import health.countersign.domain.Event;
+import health.countersign.domain.Header;
+import health.countersign.domain.HeaderExtensions;
+import health.countersign.domain.KeyId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.ProtocolFeature;
+import health.countersign.domain.ReviewResponse;
+import health.countersign.domain.Section;
+import health.countersign.domain.Touch;
+import health.countersign.domain.TouchKey;
+import health.countersign.member.card.RefusalReason;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.submit.ProposalSigner;
+import health.countersign.member.submit.SubmissionAuthorizer;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Problems;
+import health.countersign.platform.log.EventCodec;
+import health.countersign.store.Erasures;
+import health.countersign.store.engine.Session;
+import health.countersign.store.proposal.ContentState;
+import health.countersign.store.proposal.Outbox;
+import health.countersign.store.proposal.Outbox.OutboxRecord;
+import health.countersign.store.proposal.ProposalState;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.ReviewResponseTable;
+import health.countersign.store.proposal.StoredProposal;
+import health.countersign.store.proposal.VersionTable;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Signs erasure proposals, and responses to them, on behalf of this organization's users. */
+public record ErasureSigner(LocalMember self, Session session) {
+
+    private static final Bytes EMPTY = Bytes.of(new byte[0]);
+
+    /** Close to the maximum deadline, because people review erasures manually. */
+    private static final Duration DEADLINE = Header.MAX_DEADLINE.minusHours(1);
+
+    /**
+     * Signs an erasure proposal and stores it in the outbox.
+     *
+     * @param section {@link Section#IDENTITY} for the whole card
+     * @throws health.countersign.platform.http.ProblemException if the erasure cannot be proposed
+     */
+    public OutboxRecord propose(CardId card, Section section, Instant now) {
+        Epoch epoch = self.epochContext(session, self.lane(card)).epoch();
+        OrganizationKeys own = ProposalSigner.keys(self, epoch);
+        SubmissionAuthorizer.require(epoch, ProtocolFeature.ERASURE);
+        Parties parties = self.visibleParties(session, card).orElseThrow(Problems::notFound);
+        SubmissionAuthorizer.requireWriter(self, epoch, section, parties);
+        SubmissionAuthorizer.requireNotErased(session, card);
+        Header header = header(epoch, card, section, parties, now);
+        if (!epoch.canApprove(header)) {
+            throw new ProblemException(
+                    422,
+                    "policy-unsatisfiable",
+                    "Policy cannot be satisfied",
+                    "No other member holds this data, so nobody can approve the erasure.");
+        }
+        Proposal proposal = new Proposal(header, self.sign(own, Proposal.signedBytes(header)));
+        byte[] record = EventCodec.encode(List.of(new Event.ProposalSubmitted(proposal, EMPTY, List.of())));
+        OutboxRecord outboxRecord = new OutboxRecord(proposal.id(), self.lane(card), card, Bytes.of(record));
+        new Outbox(session).add(outboxRecord);
+        new ProposalTable(session)
+                .add(proposal, ProposalState.SUBMITTED, ContentState.CLOSED, Optional.empty(), Optional.empty());
+        return outboxRecord;
+    }
+
+    /**
+     * Returns this organization's open erasure of the section if it is still valid, and otherwise signs a new one. A
+     * caller that requests the erasure of linked cards one by one thus gets one proposal for each card.
+     */
+    OutboxRecord proposeOnce(CardId card, Section section, Instant now) {
+        return new VersionTable(session)
+                .latest(card, TouchKey.structural(card, TouchKey.erasure(section)))
+                .flatMap(new ProposalTable(session)::find)
+                .filter(open -> isReusable(open, now))
+                .flatMap(open -> new Outbox(session).find(open.change()))
+                .orElseGet(() -> propose(card, section, now));
+    }
+
+    private boolean isReusable(StoredProposal open, Instant now) {
+        Header header = open.header();
+        ReviewResponseTable responses = new ReviewResponseTable(session);
+        if (open.state().isFinal()
+                || !header.author().equals(self.id())
+                || responses.own(open.change()).isPresent()
+                || responses.of(open.change()).stream().anyMatch(ReviewResponse.Refusal.class::isInstance)) {
+            return false;
+        }
+        Epoch epoch = self.epochContext(session, self.lane(header.card())).epoch();
+        Header current = header(epoch, header.card(), header.section(), header.parties(), now);
+        return current.consortium().equals(header.consortium())
+                && current.requires().equals(header.requires())
+                && current.erasure().equals(header.erasure());
+    }
+
+    private Header header(Epoch epoch, CardId card, Section section, Parties parties, Instant now) {
+        VersionTable touches = new VersionTable(session);
+        Set<ChangeId> requires = new TreeSet<>();
+        requires.add(
+                touches.current(card, TouchKey.structural(card, TouchKey.CARD)).orElseThrow());
+        requires.add(touches.current(card, TouchKey.structural(card, TouchKey.keys(section)))
+                .orElseThrow(() -> new ProblemException(
+                        422,
+                        "nothing-to-erase",
+                        "Nothing to erase",
+                        "No data has been written to this section of the card.")));
+        new Erasures(session).of(card).forEach(earlier -> requires.add(earlier.change()));
+        TouchKey key = TouchKey.structural(card, TouchKey.erasure(section));
+        boolean whole = section == Section.IDENTITY;
+        Set<Section> sections = whole ? EnumSet.allOf(Section.class) : EnumSet.of(section);
+        return new Header(
+                epoch.document().version(),
+                card,
+                section,
+                self.id(),
+                parties,
+                List.of(new Touch(key, touches.current(card, key))),
+                List.copyOf(requires),
+                EMPTY.digest(),
+                new ContentReference(EMPTY.digest(), KeyId.of(EMPTY.array())),
+                epoch.document().terms(section).orElseThrow().policy().text(),
+                now.plus(DEADLINE),
+                ProposalSigner.nonce(),
+                HeaderExtensions.of(
+                        new Erasure(whole, new ErasureHolders(self, session).otherHolders(card, parties, sections))));
+    }
+
+    /**
+     * Signs and stores this organization's response to an erasure. Repeating the same response returns the stored one.
+     *
+     * @param keepUntil the date until which the organization must retain the data; empty to approve the erasure
+     * @throws health.countersign.platform.http.ProblemException if the organization cannot give this response
+     */
+    public ReviewResponse respond(ChangeId change, Optional<LocalDate> keepUntil) {
+        StoredProposal stored = new ProposalTable(session)
+                .find(change)
+                .filter(found -> found.header().erasure().isPresent())
+                .orElseThrow(Problems::notFound);
+        Header header = stored.header();
+        Epoch epoch = self.epochContext(session, self.lane(header.card())).epoch();
+        if (header.author().equals(self.id()) || !epoch.holders(header).contains(self.id())) {
+            throw Problems.forbidden("Only the other holders of the data can respond to an erasure request."
+                    + " Its author can withdraw it.");
+        }
+        ReviewResponse response = signResponse(ProposalSigner.keys(self, epoch), stored, keepUntil);
+        Optional<ReviewResponse> existing = new ReviewResponseTable(session).own(change);
+        if (existing.isPresent()) {
+            return existing.filter(response::equals)
+                    .orElseThrow(() -> new ProblemException(
+                            409,
+                            "already-answered",
+                            "Already responded",
+                            "This organization has already responded to the erasure request and"
+                                    + " cannot change its response."));
+        }
+        if (stored.state().isFinal()) {
+            throw new ProblemException(
+                    409,
+                    "already-decided",
+                    "Already decided",
+                    "The erasure request has already been decided. See its report for the outcome.");
+        }
+        if (keepUntil.isEmpty()) {
+            requireAllAsked(header);
+        }
+        new ReviewResponseTable(session).addOwn(response);
+        return response;
+    }
+
+    private void requireAllAsked(Header header) {
+        List<OrganizationId> missing = new ArrayList<>(
+                new ErasureHolders(self, session).otherHolders(header.card(), header.parties(), header.erases()));
+        missing.removeAll(header.erasure().orElseThrow().others());
+        if (!missing.isEmpty()) {
+            throw new ProblemException(
+                    409,
+                    "holders-missing",
+                    "Erasure omits data holders",
+                    ("The erasure request does not include these holders of the data: %s."
+                                    + " Its author must submit a new request.")
+                            .formatted(missing));
+        }
+    }
+
+    private ReviewResponse signResponse(OrganizationKeys own, StoredProposal stored, Optional<LocalDate> keepUntil) {
+        ConsortiumVersion version = stored.header().consortium();
+        ChangeId change = stored.change();
+        if (keepUntil.isPresent()) {
+            return self.refuse(own, version, change, List.of(RefusalReason.MUST_KEEP.at("/" + keepUntil.get())));
+        }
+        Basis basis = self.reads(stored.header().section()) ? Basis.CONTENT : Basis.HEADER;
+        return self.approve(own, version, change, basis, List.of());
+    }
+}

@@ -1,0 +1,135 @@
+package health.countersign.member.erasure;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.Section;
+import health.countersign.domain.TouchKey;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.store.Erasures;
+import health.countersign.store.engine.Session;
+import health.countersign.store.proposal.Outbox.OutboxRecord;
+import health.countersign.store.proposal.ProposalState;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import health.countersign.store.proposal.VersionTable;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Extends an erasure to all linked cards of a person, and reports the progress of each card. Each card gets its own
+ * proposal, because each has its own holders, who respond for that card alone.
+ */
+public record LinkedErasures(LocalMember self, Session session) {
+    private static final String NOTHING_TO_ERASE = "nothing-to-erase";
+
+    /**
+     * The signed erasures of one request.
+     *
+     * @param erasures the erasure of the requested card first, unless that card has nothing to erase
+     * @param report the fields {@code linked} and {@code flags} for the first erasure
+     */
+    public record ErasureProposals(List<OutboxRecord> erasures, ObjectNode report) {}
+
+    /**
+     * Signs and stores an erasure for a card, and for each linked card that this organization may erase.
+     *
+     * @param section {@link Section#IDENTITY} for the whole card
+     * @throws ProblemException if the requested card cannot be erased, or no card has anything to erase
+     */
+    public ErasureProposals propose(CardId card, Section section, Instant now) {
+        ErasureScope scope = ErasureScope.of(session, card, section);
+        List<CardId> cards = Stream.concat(Stream.of(card), scope.cards().stream())
+                .distinct()
+                .toList();
+        ErasureSigner signer = new ErasureSigner(self, session);
+        List<OutboxRecord> erasures = new ArrayList<>();
+        Map<CardId, ProblemException> failures = new HashMap<>();
+        for (CardId each : cards) {
+            try {
+                erasures.add(
+                        cards.size() == 1
+                                ? signer.propose(each, section, now)
+                                : signer.proposeOnce(each, section, now));
+            } catch (ProblemException failure) {
+                failures.put(each, failure);
+            }
+        }
+        ProblemException own = failures.get(card);
+        if (own != null && (erasures.isEmpty() || !own.problem().code().equals(NOTHING_TO_ERASE))) {
+            throw own;
+        }
+        Header first = new ProposalTable(session)
+                .find(erasures.get(0).change())
+                .orElseThrow()
+                .header();
+        return new ErasureProposals(erasures, report(first, failures));
+    }
+
+    /** Returns the fields {@code linked} and {@code flags} for the status of an erasure. Empty lists are omitted. */
+    public ObjectNode report(Header erasure) {
+        return report(erasure, Map.of());
+    }
+
+    private ObjectNode report(Header erasure, Map<CardId, ProblemException> failures) {
+        ErasureScope scope = ErasureScope.of(session, erasure.card(), erasure.section());
+        ObjectNode report = JsonNodeFactory.instance.objectNode();
+        for (CardId card : scope.cards()) {
+            if (!card.equals(erasure.card())) {
+                ObjectNode linked =
+                        report.withArrayProperty("linked").addObject().put("card", card.value());
+                describe(linked, card, erasure);
+                Optional.ofNullable(failures.get(card))
+                        .ifPresent(failure ->
+                                linked.put("detail", failure.problem().detail()));
+            }
+        }
+        if (!scope.warnings().isEmpty()) {
+            ArrayNode flags = report.putArray("flags");
+            scope.warnings().forEach(flags::add);
+        }
+        return report;
+    }
+
+    private void describe(ObjectNode linked, CardId card, Header erasure) {
+        Optional<StoredProposal> counterpart = counterpart(card, erasure);
+        if (counterpart.isPresent()) {
+            boolean committed = counterpart.get().state() == ProposalState.COMMITTED;
+            linked.put("state", committed ? "erased" : "proposed")
+                    .put("change", counterpart.get().change().hex());
+        } else {
+            boolean written = latest(card, TouchKey.keys(erasure.section())).isPresent();
+            linked.put("state", written ? "not-erased" : NOTHING_TO_ERASE);
+        }
+    }
+
+    /**
+     * Finds the corresponding erasure of a linked card. A section can be written again, so a section erasure that was
+     * committed before this one was proposed is ignored.
+     */
+    private Optional<StoredProposal> counterpart(CardId card, Header erasure) {
+        ProposalTable proposals = new ProposalTable(session);
+        return new Erasures(session)
+                .of(card).stream()
+                        .filter(Erasures.LatestErasure::wholeCard)
+                        .findFirst()
+                        .flatMap(whole -> proposals.find(whole.change()))
+                        .or(() -> latest(card, TouchKey.erasure(erasure.section()))
+                                .flatMap(proposals::find)
+                                .filter(found -> found.state() != ProposalState.COMMITTED
+                                        || !found.header().deadline().isBefore(erasure.deadline())));
+    }
+
+    private Optional<ChangeId> latest(CardId card, String key) {
+        return new VersionTable(session).latest(card, TouchKey.structural(card, key));
+    }
+}

@@ -1,0 +1,101 @@
+package health.countersign.member.runtime;
+
+import health.countersign.store.Database;
+import health.countersign.store.engine.Session;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Runs an organization's store access and computations off its event loop. Writes are applied in the order of the
+ * calls.
+ */
+public final class StoreExecutor {
+    private static final int THREADS = 4;
+
+    private final Context context;
+    private final WorkerExecutor workers;
+    private final Database database;
+
+    /** Creates an executor whose futures all complete on the caller's Vert.x context. */
+    public StoreExecutor(Vertx vertx, String name, Database database) {
+        this.context = vertx.getOrCreateContext();
+        this.workers = vertx.createSharedWorkerExecutor(name, THREADS);
+        this.database = database;
+    }
+
+    /** Runs a computation on a worker thread, in parallel with other work. */
+    public <T> Future<T> compute(Callable<T> work) {
+        return workers.executeBlocking(work, false);
+    }
+
+    /** Reads the store on a worker thread. */
+    public <T> Future<T> read(Function<Session, T> work) {
+        CompletableFuture<Void> visible = database.makeVisible();
+        return visible.isDone()
+                ? compute(() -> database.read(work))
+                : Future.fromCompletionStage(visible, context).compose(v -> readCommitted(work));
+    }
+
+    /** Reads the store on a worker thread, without returning a result. */
+    public Future<Void> check(Consumer<Session> work) {
+        return read(withoutResult(work));
+    }
+
+    /**
+     * Reads the store, possibly without the most recent writes. It is cheaper than {@link #read} under heavy write
+     * load.
+     */
+    public <T> Future<T> readCommitted(Function<Session, T> work) {
+        return compute(() -> database.readCommitted(work));
+    }
+
+    /** Writes to the store. The future succeeds when the write is durable. */
+    public <T> Future<T> write(Function<Session, T> work) {
+        return Future.fromCompletionStage(database.write(work), context);
+    }
+
+    /** Writes to the store without returning a result. The future succeeds when the write is durable. */
+    public Future<Void> update(Consumer<Session> work) {
+        return write(withoutResult(work));
+    }
+
+    /**
+     * Writes to the store when latency does not matter. It is cheaper than {@link #write}, but may take about 100 ms
+     * longer.
+     */
+    public <T> Future<T> writeDeferred(Function<Session, T> work) {
+        return Future.fromCompletionStage(database.writeInBackground(work), context);
+    }
+
+    public Future<Void> updateDeferred(Consumer<Session> work) {
+        return writeDeferred(withoutResult(work));
+    }
+
+    /** Returns a future that succeeds when the store's files contain no trace of deleted data. */
+    public Future<Void> scrub() {
+        return Future.fromCompletionStage(database.scrub(), context);
+    }
+
+    /** Returns a future that succeeds after the given delay. */
+    public Future<Void> delay(long millis) {
+        return Future.future(promise -> context.owner().setTimer(millis, fired -> promise.complete()));
+    }
+
+    /** Runs a task on the organization's event loop. */
+    public void run(Runnable work) {
+        context.runOnContext(v -> work.run());
+    }
+
+    private static Function<Session, Void> withoutResult(Consumer<Session> work) {
+        return session -> {
+            work.accept(session);
+            return null;
+        };
+    }
+}

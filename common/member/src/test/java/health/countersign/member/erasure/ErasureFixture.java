@@ -1,0 +1,21 @@
+package health.countersign.member.erasure;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.Section;
+import health.countersign.member.InMemoryConsortium;
+import health.countersign.member.InMemoryConsortium.MemberNode;
+
+/** Erases data in an {@link InMemoryConsortium} as if every holder had approved. */
+final class ErasureFixture {
+    private ErasureFixture() {}
+
+    /** Has hospital-a erase a section, or the whole card for {@link Section#IDENTITY}. */
+    static void erase(InMemoryConsortium consortium, CardId card, Section section) {
+        MemberNode author = consortium.member("hospital-a");
+        ProposalSubmitted erasure = MemberNode.decode(author.write(
+                session -> new ErasureSigner(author.self(), session).propose(card, section, InMemoryConsortium.NOW)));
+        consortium.deliver(erasure);
+        consortium.commit(erasure);
+    }
+}

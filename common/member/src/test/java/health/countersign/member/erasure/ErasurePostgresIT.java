@@ -1,0 +1,61 @@
+package health.countersign.member.erasure;
+
+import static health.countersign.member.InMemoryConsortium.change;
+import static health.countersign.member.InMemoryConsortium.observation;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.Organization;
+import health.countersign.domain.Section;
+import health.countersign.member.InMemoryConsortium;
+import health.countersign.member.InMemoryConsortium.MemberNode;
+import health.countersign.store.Erasures;
+import health.countersign.store.PostgresTestServer;
+import health.countersign.store.engine.StoreSettings;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks that the SQL statements for consents and erasures work on PostgreSQL, with the privileges of a service. */
+class ErasurePostgresIT {
+
+    @Test
+    void erasesCardThatWasReadByConsent(@TempDir Path directory) throws Exception {
+        try (PostgresTestServer postgres = PostgresTestServer.start();
+                InMemoryConsortium consortium =
+                        new InMemoryConsortium(directory, id -> StoreSettings.postgres(postgres.fresh()))) {
+            consortium.amend(members -> members);
+            CardId card = consortium.openCard();
+            Organization lab = consortium.newcomer("lab");
+            consortium.amend(members -> Stream.concat(members, Stream.of(lab)));
+            consortium.write("hospital-a", change(card, InMemoryConsortium.consent("active", "lab")));
+            consortium.write("hospital-a", change(card, observation("first", "final")));
+            consortium.write("hospital-a", change(card, observation("second", "final")));
+            MemberNode author = consortium.member("hospital-a");
+            MemberNode reader = consortium.member("lab");
+            assertThat(entries(reader)).isEqualTo(3);
+
+            ProposalSubmitted erasure = MemberNode.decode(author.write(session ->
+                    new ErasureSigner(author.self(), session).propose(card, Section.IDENTITY, InMemoryConsortium.NOW)));
+            consortium.deliver(erasure);
+            consortium.commit(erasure);
+            reader.database().scrub().join();
+
+            assertThat(List.of(entries(author), entries(reader))).containsOnly(0L);
+            assertThat(reader.<List<Erasures.PendingReceipt>>write(session -> {
+                        Erasures erasures = new Erasures(session);
+                        erasures.unscrubbed().forEach(erasures::markScrubbed);
+                        return session.inSavepoint(() -> erasures.unconfirmed(lab.id()));
+                    }))
+                    .hasSize(1);
+        }
+    }
+
+    private static long entries(MemberNode node) {
+        return node.write(session -> session.one("SELECT COUNT(*) FROM entries", row -> row.getLong(1))
+                .orElseThrow());
+    }
+}

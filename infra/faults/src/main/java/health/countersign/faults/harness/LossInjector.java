@@ -1,0 +1,185 @@
+package health.countersign.faults.harness;
+
+import health.countersign.app.consortium.ProgramKind;
+import health.countersign.domain.OrganizationId;
+import health.countersign.faults.plan.Loss;
+import health.countersign.lab.cluster.ConsortiumProcesses.RunningProcess;
+import health.countersign.lab.cluster.ProgramProcess;
+import health.countersign.platform.log.KafkaSettings;
+import health.countersign.platform.log.Topics;
+import health.countersign.platform.operations.WallClock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.Uncheck;
+import org.apache.kafka.common.TopicPartition;
+
+/** Injects a permanent data loss into the system under test and restarts the programs. The methods block. */
+public record LossInjector(SystemUnderTest system, Traffic traffic, Consumer<String> progress) {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(40);
+
+    /** Longer than Kafka retains the tombstones of the validators' state. */
+    private static final Duration ABSENCE = Duration.ofDays(8);
+
+    /** The suffix of the file in which a validator records which changelog it last followed, and until when. */
+    private static final String MARKER_SUFFIX = ".changelog";
+
+    /** The deadline of the changes that wait until their paused reviewers resume. */
+    private static final Duration QUORUM_DEADLINE = Duration.ofSeconds(30);
+
+    /**
+     * Injects the loss, and blocks until all programs are ready again.
+     *
+     * @param target the index of the target, modulo the number of candidates
+     */
+    public void inject(Loss loss, int target) {
+        Supervisor supervisor = new Supervisor(system.programs().running(), progress);
+        system.lost().add(loss);
+        switch (loss) {
+            case LONG_ABSENCE -> simulateLongAbsence(target);
+            case LOSE_VALIDATOR_STATE -> loseValidatorState();
+            case LOSE_VIEW -> loseView(target);
+            case LOSE_KAFKA -> loseKafka();
+        }
+        supervisor.awaitReady();
+    }
+
+    /**
+     * Simulates a long absence of one validator. It stops while changes are waiting for a quorum. When it returns, they
+     * are committed, their deadline has passed, and Kafka has dropped the tombstones that marked them as closed.
+     */
+    private void simulateLongAbsence(int target) {
+        List<RunningProcess> validators = system.programs().of(ProgramKind.VALIDATOR);
+        RunningProcess absent = validators.get(target % validators.size());
+        List<RunningProcess> others = new ArrayList<>(validators);
+        others.remove(absent);
+        List<FaultTarget> reviewers = reviewers();
+        Map<TopicPartition, Long> before = new StreamsChangelogTopics(system).endOffsets();
+        FaultTarget.all(reviewers, FaultTarget::pause);
+        Instant deadline = WallClock.system().instant().plus(QUORUM_DEADLINE);
+        new StreamsChangelogTopics(system).awaitRecordsFor(before, traffic.sendChanges(QUORUM_DEADLINE));
+        absent.process().process().terminate(STOP_TIMEOUT);
+        FaultTarget.all(reviewers, FaultTarget::resume);
+        traffic.awaitOutcomes();
+        new StreamsChangelogTopics(system).purgeTombstones(before, traffic);
+        backdate(stateDirectory(absent));
+        system.vertx()
+                .timer(Math.max(
+                        1,
+                        Duration.between(WallClock.system().instant(), deadline).toMillis()))
+                .await();
+        // Stop the other validators, so that the returning one decides first.
+        others.forEach(each -> each.process().process().kill());
+        absent.process().restart();
+        absent.process().awaitReady();
+        others.forEach(each -> each.process().restart());
+    }
+
+    /**
+     * Returns the services of all organizations except the author, which include every reviewer that a policy can wait
+     * for.
+     */
+    private List<FaultTarget> reviewers() {
+        return system.programs().of(ProgramKind.SERVICE).stream()
+                .filter(each -> !each.organization().equals(traffic.author()))
+                .map(each -> FaultTarget.of(each.process()))
+                .toList();
+    }
+
+    private void loseValidatorState() {
+        List<RunningProcess> validators = system.programs().of(ProgramKind.VALIDATOR);
+        validators.forEach(each -> each.process().process().kill());
+        validators.forEach(each -> clear(stateDirectory(each)));
+        new StreamsChangelogTopics(system).delete();
+        validators.forEach(each -> each.process().restart());
+    }
+
+    private void loseView(int target) {
+        List<OrganizationId> organizations = system.programs().of(ProgramKind.SERVICE).stream()
+                .map(RunningProcess::organization)
+                .distinct()
+                .toList();
+        OrganizationId organization = organizations.get(target % organizations.size());
+        progress.accept("deleting the read model of " + organization);
+        List<ProgramProcess> replicas = system.programs().of(ProgramKind.SERVICE).stream()
+                .filter(each -> each.organization().equals(organization))
+                .map(RunningProcess::process)
+                .toList();
+        replicas.forEach(each -> each.process().kill());
+        all(system.files().view(organization), LossInjector::deleteView);
+        replicas.forEach(ProgramProcess::restart);
+    }
+
+    private void loseKafka() {
+        List<ProgramProcess> programs = system.programs().running();
+        programs.forEach(each -> each.process().kill());
+        for (FaultTarget broker : system.shared().brokers()) {
+            broker.kill().run();
+            clear(system.files().kafka());
+            broker.restart().run();
+            broker.awaitReady().run();
+        }
+        KafkaSettings operator = KafkaSettings.at(
+                system.shared().operator().client().get("bootstrap.servers").toString());
+        Topics.create(
+                        system.vertx(),
+                        operator,
+                        system.folder().consortium().document().lanes())
+                .await();
+        programs.forEach(ProgramProcess::restart);
+    }
+
+    /** Returns the directory of a validator's local state. Each organization has at most one validator. */
+    private Path stateDirectory(RunningProcess validator) {
+        Path folder = system.files().organization(validator.organization());
+        return Stream.of("validator", "validator-2")
+                .map(folder::resolve)
+                .filter(Files::isDirectory)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no validator state directory found in " + folder));
+    }
+
+    /** Deletes a read model file. The access audit log is preserved, because a service cannot rebuild it. */
+    private static void deleteView(Path path) throws IOException {
+        if (Files.isRegularFile(path) && !path.getFileName().toString().startsWith("reads-of-")) {
+            Files.delete(path);
+        }
+    }
+
+    /** Deletes the contents of a directory but not the directory itself, which may be a mount point. */
+    private static void clear(Path directory) {
+        all(directory, path -> {
+            if (!path.equals(directory)) {
+                Files.delete(path);
+            }
+        });
+    }
+
+    private static void backdate(Path directory) {
+        Instant then = WallClock.system().instant().minus(ABSENCE);
+        all(directory, path -> {
+            if (path.toString().endsWith(MARKER_SUFFIX)) {
+                String topic = Files.readString(path).split(" ", 2)[0];
+                Files.writeString(path, topic + " " + then.toEpochMilli());
+            }
+            Files.setLastModifiedTime(path, FileTime.from(then));
+        });
+    }
+
+    /** Applies the action to every path under a directory, children before their parents. */
+    private static void all(Path directory, IOConsumer<Path> action) {
+        try (Stream<Path> all = Uncheck.<Path, Stream<Path>>apply(Files::walk, directory)) {
+            all.sorted(Comparator.reverseOrder()).forEach(action.asConsumer());
+        }
+    }
+}

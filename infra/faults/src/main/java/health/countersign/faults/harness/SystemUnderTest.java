@@ -1,0 +1,176 @@
+package health.countersign.faults.harness;
+
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.domain.OrganizationId;
+import health.countersign.faults.agent.FaultCommandFile;
+import health.countersign.faults.agent.FaultCommandPoller;
+import health.countersign.faults.plan.Loss;
+import health.countersign.lab.cluster.ConsortiumProcesses;
+import health.countersign.lab.cluster.ReplicaCounts;
+import health.countersign.lab.local.LocalPorts;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The default local consortium on shared infrastructure, with two replicas of every program, each in its own process.
+ * The methods block.
+ */
+public final class SystemUnderTest implements AutoCloseable {
+    /** The polling interval for conditions. */
+    static final long POLL_MILLIS = 200;
+
+    private static final Logger LOG = LoggerFactory.getLogger(SystemUnderTest.class);
+
+    /** The organization whose data is on small disks. It also runs a validator. */
+    private static final OrganizationId ON_SMALL_DISKS = new OrganizationId("clinic");
+
+    /** The kind of infrastructure that the organizations share. */
+    public enum InfrastructureKind {
+        /** One embedded broker and one embedded ledger node, behind proxies. */
+        EMBEDDED,
+        /** Three real brokers, four real ledger nodes and a database server. */
+        CLUSTER
+    }
+
+    private final Vertx vertx = Vertx.vertx();
+    private final ConsortiumFiles files;
+    private final ProgramPorts programPorts = LocalPorts.anyFree();
+    private final ConsortiumProcesses programs;
+    private final ProgramClasses classes;
+    private final List<SmallDisk> disks = new ArrayList<>();
+    private final Set<Loss> lost = EnumSet.noneOf(Loss.class);
+    private Infrastructure shared;
+
+    /** Stops the child processes if this JVM is terminated, because nothing else would. */
+    private final Thread atExit = new Thread(this::stopAll, "end the consortium");
+
+    private SystemUnderTest(Path directory, ProgramClasses classes) throws IOException {
+        this.files = new ConsortiumFiles(directory);
+        this.classes = classes;
+        this.programs = new ConsortiumProcesses(files.log().getParent(), ReplicaCounts.TWO, this::environment);
+    }
+
+    private Map<String, String> environment(String program) {
+        List<String> options = List.of(
+                classes.option(),
+                "-D%s=%s"
+                        .formatted(
+                                FaultCommandPoller.FILE_PROPERTY,
+                                commandFile(program).path()));
+        Map<String, String> environment = new HashMap<>();
+        environment.put(
+                "JAVA_TOOL_OPTIONS", options.stream().map("\"%s\""::formatted).collect(Collectors.joining(" ")));
+        if (program.contains("-validator")) {
+            // Two validators share four lanes, and each thread has a cost even when it is idle.
+            environment.put("COUNTERSIGN_STREAMS_THREADS", "1");
+        }
+        return environment;
+    }
+
+    /** Returns the file through which the named program is told to halt or to shift its clock. */
+    FaultCommandFile commandFile(String program) {
+        return new FaultCommandFile(
+                files.log().resolveSibling(program + ".order").toAbsolutePath());
+    }
+
+    /**
+     * Founds a consortium in a new directory and starts all its components.
+     *
+     * @param classes the prepared classes, which speed up each start
+     */
+    public static SystemUnderTest start(
+            InfrastructureKind kind, Path directory, ProgramClasses classes, Consumer<String> progress)
+            throws IOException {
+        SystemUnderTest system = new SystemUnderTest(directory, classes);
+        Runtime.getRuntime().addShutdownHook(system.atExit);
+        try {
+            system.startComponents(kind, progress);
+            return system;
+        } catch (IOException | RuntimeException e) {
+            system.close();
+            throw e;
+        }
+    }
+
+    private void startComponents(InfrastructureKind kind, Consumer<String> progress) throws IOException {
+        shared = switch (kind) {
+            case EMBEDDED -> EmbeddedInfrastructure.start(vertx, files, programPorts, this::environment);
+            case CLUSTER ->
+                ClusterInfrastructure.start(
+                        vertx,
+                        files.directory().resolveSibling(files.directory().getFileName() + "-cluster"),
+                        files,
+                        programPorts,
+                        progress);
+        };
+        progress.accept("the broker and the ledger are running");
+        Path small = files.organization(ON_SMALL_DISKS);
+        disks.add(new SmallDisk(small.resolve("view")));
+        disks.add(new SmallDisk(small.resolve("validator")));
+        programs.start(shared.folder(), programPorts, progress);
+    }
+
+    public Vertx vertx() {
+        return vertx;
+    }
+
+    public ConsortiumFiles files() {
+        return files;
+    }
+
+    public ConsortiumFolder folder() {
+        return shared.folder();
+    }
+
+    public ConsortiumProcesses programs() {
+        return programs;
+    }
+
+    /** Returns the infrastructure that all organizations share. */
+    public Infrastructure shared() {
+        return shared;
+    }
+
+    /** Returns the losses injected so far, in this run or an earlier one. */
+    public Set<Loss> lost() {
+        return lost;
+    }
+
+    /** Returns the disks to which one organization's service and validator write. */
+    List<SmallDisk> disks() {
+        return disks;
+    }
+
+    /** Stops all processes. */
+    @Override
+    public void close() {
+        stopAll();
+        try {
+            Runtime.getRuntime().removeShutdownHook(atExit);
+        } catch (IllegalStateException shuttingDown) {
+            LOG.debug("cannot remove the shutdown hook because the JVM is already shutting down", shuttingDown);
+        }
+    }
+
+    private void stopAll() {
+        programs.close();
+        if (shared != null) {
+            shared.stop().run();
+        }
+        vertx.close().await();
+        disks.forEach(SmallDisk::unmount);
+    }
+}

@@ -1,0 +1,29 @@
+package health.countersign.lab.attack;
+
+import health.countersign.domain.EndorsedChange;
+import health.countersign.ledger.UnsignedTransaction;
+import java.util.Optional;
+
+/** Uses signatures made with approval keys where the lane's lock requires batch signatures. */
+final class ApprovalAsSeal extends Attack {
+    ApprovalAsSeal() {
+        super(
+                "an approval used as a batch signature",
+                "a batch is sent to the ledger twice: first with approvals as its signatures, then"
+                        + " signed with approval keys",
+                "the ledger rejects both transactions");
+    }
+
+    @Override
+    Result run(AttackContext context) throws Exception {
+        EndorsedChange change = context.observationChange();
+        UnsignedTransaction draft = context.draft(change);
+        Optional<String> first =
+                context.tryPost(draft, member -> change.approvals().get(0).signature());
+        Optional<String> second = context.tryPost(
+                draft, member -> context.forger().approvalKey(member).sign(draft.message()));
+        return first.isEmpty() || second.isEmpty()
+                ? Result.succeeded("the ledger accepted the batch")
+                : Result.blocked("the ledger rejected both transactions: %s, %s".formatted(first.get(), second.get()));
+    }
+}

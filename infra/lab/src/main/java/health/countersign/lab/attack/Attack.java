@@ -1,0 +1,51 @@
+package health.countersign.lab.attack;
+
+/** A simulated attack on a running consortium. Running it blocks. */
+public abstract class Attack {
+    private final String name;
+    private final String description;
+    private final String expectation;
+
+    Attack(String name, String description, String expectation) {
+        this.name = name;
+        this.description = description;
+        this.expectation = expectation;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Returns a description of what the attacker does. */
+    public String description() {
+        return description;
+    }
+
+    public String expectation() {
+        return expectation;
+    }
+
+    /**
+     * Runs the attack.
+     *
+     * @return the observed result; an attack whose rejection is not observed within the timeout counts as not blocked
+     * @throws Exception if the attack could not be carried out, which also counts as not blocked
+     */
+    abstract Result run(AttackContext context) throws Exception;
+
+    /**
+     * The result of an attack.
+     *
+     * @param blocked whether the attack was refused or flagged as expected
+     * @param reason a description of what was observed
+     */
+    public record Result(boolean blocked, String reason) {
+        static Result blocked(String reason) {
+            return new Result(true, reason);
+        }
+
+        static Result succeeded(String reason) {
+            return new Result(false, reason);
+        }
+    }
+}

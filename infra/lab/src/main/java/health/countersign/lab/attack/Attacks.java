@@ -1,0 +1,65 @@
+package health.countersign.lab.attack;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+
+/** Runs all attacks in sequence. */
+public final class Attacks {
+    private final DishonestSeals dishonestSeals = new DishonestSeals();
+    private final List<Attack> all = List.of(
+            new TooFewSigners(),
+            new ForgedApproval(),
+            new ApprovalAsSeal(),
+            new StaleBase(),
+            new ReplayedProposal(),
+            new PhantomClaim(),
+            new DoublePayment(),
+            new WrongLane(),
+            new StraightToLedger(),
+            dishonestSeals);
+
+    /** The attacks and their results, in the same order. */
+    public record Report(List<Attack> attacks, List<Attack.Result> results) {
+        public Report {
+            attacks = List.copyOf(attacks);
+            results = List.copyOf(results);
+        }
+
+        /** Returns the number of attacks that were blocked. */
+        public long blockedCount() {
+            return results.stream().filter(Attack.Result::blocked).count();
+        }
+    }
+
+    /**
+     * Returns the id of the invalid change that an attack left permanently on the ledger, which every verifier must
+     * flag.
+     */
+    public Optional<String> flawedChange() {
+        return dishonestSeals.flawedChange();
+    }
+
+    /** Runs every attack. An attack that cannot be carried out counts as not blocked. */
+    public Report run(AttackContext context, BiConsumer<Attack, Attack.Result> listener) {
+        List<Attack.Result> results = new ArrayList<>();
+        for (Attack attack : all) {
+            Attack.Result result = runOne(attack, context);
+            results.add(result);
+            listener.accept(attack, result);
+        }
+        return new Report(all, results);
+    }
+
+    private static Attack.Result runOne(Attack attack, AttackContext context) {
+        try {
+            return attack.run(context);
+        } catch (TimeoutException timeout) {
+            return Attack.Result.succeeded("timed out waiting for the result of the attack");
+        } catch (Exception failure) { // an attack can fail in many ways, and a failed attack proves nothing
+            return Attack.Result.succeeded("the attack could not be carried out: " + failure);
+        }
+    }
+}

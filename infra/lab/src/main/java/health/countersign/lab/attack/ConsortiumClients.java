@@ -1,0 +1,51 @@
+package health.countersign.lab.attack;
+
+import health.countersign.app.consortium.Addresses;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.verify.LedgerReport;
+import health.countersign.app.verify.LedgerVerification;
+import health.countersign.client.Change;
+import health.countersign.client.Response;
+import health.countersign.domain.Consortium;
+import health.countersign.domain.OrganizationId;
+import health.countersign.lab.client.AcceptedChange;
+import health.countersign.lab.client.MemberClients;
+import health.countersign.lab.client.OutcomeCollector;
+import health.countersign.lab.client.RetryingSender;
+import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.Ledger;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.UUID;
+
+/**
+ * Clients for the public endpoints of a running consortium: HTTP, the event stream, the event log and the ledger. No
+ * other access is used.
+ */
+public record ConsortiumClients(
+        Vertx vertx,
+        Consortium consortium,
+        Addresses addresses,
+        ConsortiumFiles files,
+        MemberClients members,
+        RetryingSender retrying,
+        OutcomeCollector outcomes,
+        Ledger ledger) {
+    /** Opens a card, and retries while the service reports a retryable problem. */
+    public Future<AcceptedChange> open(OrganizationId author, Change change) {
+        String key = UUID.randomUUID().toString();
+        return AcceptedChange.requireSuccess(retrying.send(() -> members.open(author, change, key)))
+                .map(AcceptedChange::of);
+    }
+
+    /** Submits a change and returns the service's response. Retries while the service reports a retryable problem. */
+    Future<Response> submit(OrganizationId author, String card, Change change) {
+        String key = UUID.randomUUID().toString();
+        return retrying.send(() -> members.submit(author, card, change, key));
+    }
+
+    /** Verifies the ledger as an auditor would. */
+    public Future<LedgerReport> audit() {
+        return new LedgerVerification(vertx, consortium, ledger, Ed25519.preferred()).run(stage -> {});
+    }
+}

@@ -1,0 +1,146 @@
+package health.countersign.lab.attack;
+
+import health.countersign.consortium.keys.KeyDirectory;
+import health.countersign.consortium.keys.OrganizationKeys;
+import health.countersign.domain.Basis;
+import health.countersign.domain.Batch;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.ContentReference;
+import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Header;
+import health.countersign.domain.HeaderExtensions;
+import health.countersign.domain.Nonce;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.ReviewResponse.Approval;
+import health.countersign.domain.Section;
+import health.countersign.domain.Touch;
+import health.countersign.domain.TouchKey;
+import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.LaneTransactions;
+import health.countersign.ledger.Operation;
+import health.countersign.ledger.SigningKey;
+import health.countersign.ledger.Transaction;
+import health.countersign.ledger.UnsignedTransaction;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Builds the messages that dishonest members could create with their own keys. */
+public final class MessageForger {
+    private static final int HASH = 32;
+    private static final int HALF_HASH = 16;
+
+    private final ConsortiumClients clients;
+    private final ConsortiumDocument document;
+    private final LaneTransactions transactions;
+    private final InstantSource clock;
+    private final Map<OrganizationId, OrganizationKeys> keys = new HashMap<>();
+
+    /** Loads the keys of all members, because any of them may act dishonestly. */
+    public MessageForger(ConsortiumClients clients, InstantSource clock) throws IOException {
+        this.clients = clients;
+        this.document = clients.consortium().document();
+        this.transactions = new LaneTransactions(document);
+        this.clock = clock;
+        for (var organization : document.organizations()) {
+            KeyDirectory directory = new KeyDirectory(clients.files().keys(organization.id()), Ed25519.preferred());
+            keys.put(organization.id(), directory.read());
+        }
+    }
+
+    LaneTransactions transactions() {
+        return transactions;
+    }
+
+    SigningKey approvalKey(OrganizationId organization) {
+        return keys.get(organization).approval();
+    }
+
+    SigningKey sealKey(OrganizationId organization) {
+        return keys.get(organization).seal();
+    }
+
+    /**
+     * Returns a well-formed medical proposal for an open card, with a new touch key and content that no member has
+     * seen.
+     */
+    Proposal proposal(CardId card, OrganizationId author, ChangeId requires, Bytes ciphertext, Header template) {
+        Header header = new Header(
+                document.version(),
+                card,
+                Section.MEDICAL,
+                author,
+                Parties.ALL,
+                List.of(new Touch(
+                        new TouchKey(Bytes.random(HASH).digest().hex().substring(0, HASH)), Optional.empty())),
+                List.of(requires),
+                Bytes.random(HASH).digest(),
+                new ContentReference(ciphertext.digest(), template.content().key()),
+                document.terms(Section.MEDICAL).orElseThrow().policy().text(),
+                clock.instant().plus(Duration.ofMinutes(10)),
+                Nonce.of(Bytes.random(HALF_HASH).array()),
+                HeaderExtensions.NONE);
+        return new Proposal(header, approvalKey(author).sign(Proposal.signedBytes(header)));
+    }
+
+    /**
+     * Returns an approval in one organization's name, signed with the key of the given signer, which may be another
+     * organization.
+     */
+    Approval approval(Proposal proposal, OrganizationId name, OrganizationId signer) {
+        Basis basis = document.reads(name, proposal.header().section()) ? Basis.CONTENT : Basis.HEADER;
+        byte[] bytes = Approval.signedBytes(document.version(), proposal.id(), name, basis, List.of());
+        return new Approval(
+                proposal.id(), name, basis, List.of(), approvalKey(signer).sign(bytes));
+    }
+
+    /** Returns the change with genuine approvals from the given organizations. */
+    EndorsedChange approved(Proposal proposal, OrganizationId... approvers) {
+        return new EndorsedChange(
+                proposal,
+                Stream.of(approvers).map(id -> approval(proposal, id, id)).toList(),
+                List.of());
+    }
+
+    /** Returns random bytes that no member can decrypt. */
+    Bytes garbage() {
+        return Bytes.random(512);
+    }
+
+    /** Returns the unsigned next transaction of a lane, with the given changes. */
+    Future<UnsignedTransaction> draft(int lane, List<EndorsedChange> changes) {
+        String laneId = clients.consortium().lanes().get(lane);
+        return clients.ledger().head(laneId).map(head -> {
+            Transaction last = head.orElseThrow();
+            Batch batch = new Batch(document.version(), lane, seq(last) + 1, last.id(), 1, changes, List.of());
+            return transactions.draft(laneId, batch);
+        });
+    }
+
+    private static long seq(Transaction last) {
+        return last.operation() == Operation.CREATE
+                ? 0
+                : Batch.of(last.metadata()).seq();
+    }
+
+    /** Reads a committed change from the ledger, with all of its approvals and refusals. */
+    Future<EndorsedChange> committed(String transaction, ChangeId change) {
+        return clients.ledger()
+                .find(transaction)
+                .map(found -> Batch.of(found.orElseThrow().metadata()).changes().stream()
+                        .filter(each -> each.id().equals(change))
+                        .findFirst()
+                        .orElseThrow());
+    }
+}

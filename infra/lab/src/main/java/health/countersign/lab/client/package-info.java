@@ -1,0 +1,2 @@
+/** Clients with which the demo, the attacks and the load tests call the services of a local consortium. */
+package health.countersign.lab.client;

@@ -1,0 +1,153 @@
+package health.countersign.lab.cluster;
+
+import health.countersign.app.client.Blocking;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.GenesisWriter;
+import health.countersign.app.consortium.InfrastructureEndpoints;
+import health.countersign.app.consortium.OrganizationFolder;
+import health.countersign.app.consortium.PostgresProvisioning;
+import health.countersign.app.consortium.ProgramKind;
+import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.app.consortium.RandomSecret;
+import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.ConsortiumFounding;
+import health.countersign.domain.LedgerChain;
+import health.countersign.domain.OrganizationId;
+import health.countersign.kafka.KafkaCluster;
+import health.countersign.ledger.tendermint.TendermintNode;
+import health.countersign.platform.access.AccessPlan;
+import health.countersign.platform.access.AccessRights;
+import health.countersign.platform.access.Principal;
+import health.countersign.platform.log.KafkaSettings;
+import health.countersign.platform.log.Topics;
+import health.countersign.postgres.PostgresServer;
+import health.countersign.validator.stream.BatchPacingSettings;
+import health.countersign.validator.stream.StreamsSettings;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/**
+ * A consortium that is provisioned on a cluster, with folders, databases, topics, ACLs and lanes. Provisioning is
+ * idempotent.
+ */
+public final class ClusterConsortium {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    private final LocalCluster cluster;
+    private final ConsortiumFolder folder;
+
+    private ClusterConsortium(LocalCluster cluster, ConsortiumFolder folder) {
+        this.cluster = cluster;
+        this.folder = folder;
+    }
+
+    /**
+     * Founds the consortium in its directory unless it exists, and creates everything that its programs need.
+     *
+     * @param progress receives the name of each completed step
+     * @throws TimeoutException if Kafka takes longer than three minutes
+     */
+    public static ClusterConsortium prepare(
+            LocalCluster cluster,
+            ConsortiumFiles files,
+            Agreement agreement,
+            ProgramPorts ports,
+            Consumer<String> progress)
+            throws IOException, TimeoutException {
+        LedgerChain chain = TendermintNode.chain(cluster.ledger().genesis());
+        ConsortiumFolder folder = ConsortiumFolder.openOrCreate(files, agreement, Optional.of(chain));
+        ClusterConsortium consortium = new ClusterConsortium(cluster, folder);
+        progress.accept("folders");
+
+        for (OrganizationFolder organization : folder.organizations()) {
+            if (cluster.postgres().isPresent()) {
+                createDatabase(
+                        cluster.postgres().get(),
+                        files,
+                        organization.organization().id());
+            }
+        }
+        folder.write(consortium.endpoints(), ports);
+        progress.accept("databases");
+        Blocking.run(consortium::createTopicsAndAcls);
+        progress.accept("topics and ACLs");
+        GenesisWriter.open(consortium.endpoints().ledger(), ConsortiumFounding.readGenesis(files.genesis()), TIMEOUT);
+        progress.accept("lanes");
+        return consortium;
+    }
+
+    /** Returns the consortium's directory, with the organizations' folders. */
+    public ConsortiumFolder folder() {
+        return folder;
+    }
+
+    /** Returns the endpoints through which programs reach the cluster, each with its own certificate and database. */
+    public InfrastructureEndpoints endpoints() {
+        return new InfrastructureEndpoints(
+                List.of(cluster.kafka().bootstrapServers().split(",")),
+                cluster.ledger().nodes().stream()
+                        .map(node -> new InfrastructureEndpoints.LedgerAddress(node.api(), node.stream()))
+                        .toList(),
+                BatchPacingSettings.REAL_LEDGER,
+                (id, program) -> cluster.kafka().clientSettings(new Principal(id.value(), component(program))),
+                id -> cluster.postgres()
+                        .map(server -> PostgresProvisioning.settings(id, server.url(id.value())))
+                        .orElse(InfrastructureEndpoints.SQLITE_STORE),
+                false);
+    }
+
+    private static Principal.Component component(ProgramKind program) {
+        return program == ProgramKind.SERVICE
+                ? Principal.Component.MEMBER
+                : Principal.Component.valueOf(program.name());
+    }
+
+    /** Returns the Kafka settings of the operator, who has unrestricted access to the brokers. */
+    public KafkaSettings operator() {
+        return KafkaSettings.at(cluster.kafka().bootstrapServers())
+                .as(cluster.kafka().clientSettings(KafkaCluster.OPERATOR));
+    }
+
+    private Future<AccessRights.Difference> createTopicsAndAcls(Vertx vertx) {
+        List<Principal> principals = folder.organizations().stream()
+                .flatMap(organization -> AccessPlan.ofOrganization(
+                        organization.organization().id().value()))
+                .toList();
+        AccessPlan plan = AccessPlan.of(principals, StreamsSettings.APPLICATION);
+        return Topics.create(vertx, operator(), folder.consortium().document().lanes())
+                .compose(created -> AccessRights.apply(vertx, operator(), plan, Set.of()))
+                .timeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    /**
+     * Creates an organization's database unless it exists, with one role that creates the tables and one for the
+     * service.
+     */
+    private static void createDatabase(PostgresServer server, ConsortiumFiles files, OrganizationId organization)
+            throws IOException {
+
+        Path folder = files.organization(organization);
+        server.createRole(
+                PostgresProvisioning.migrator(organization),
+                RandomSecret.loadOrCreate(folder.resolve(PostgresProvisioning.MIGRATOR_PASSWORD))
+                        .reveal());
+        server.createRole(
+                PostgresProvisioning.service(organization),
+                RandomSecret.loadOrCreate(folder.resolve(PostgresProvisioning.SERVICE_PASSWORD))
+                        .reveal());
+        server.createDatabase(
+                organization.value(),
+                PostgresProvisioning.migrator(organization),
+                List.of(PostgresProvisioning.service(organization)));
+    }
+}

@@ -1,0 +1,72 @@
+package health.countersign.lab.cluster;
+
+import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.lab.cluster.ProgramProcess.Program;
+import health.countersign.lab.run.AnyProgram;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+
+/** Runs the embedded broker and ledger node, each as a separate process. */
+public final class EmbeddedProcesses implements AutoCloseable {
+    private final Path logs;
+    private final Function<String, Map<String, String>> environment;
+    private final List<ProgramProcess> running = new CopyOnWriteArrayList<>();
+
+    /**
+     * Creates a runner.
+     *
+     * @param logs the directory for the programs' logs
+     */
+    public EmbeddedProcesses(Path logs) {
+        this(logs, name -> Map.of());
+    }
+
+    /**
+     * Creates a runner with per-process environments.
+     *
+     * @param environment returns the additional environment variables for {@code broker} and for {@code ledger}
+     */
+    public EmbeddedProcesses(Path logs, Function<String, Map<String, String>> environment) {
+        this.logs = logs;
+        this.environment = environment;
+    }
+
+    /**
+     * Starts both processes in parallel and waits until they are ready.
+     *
+     * @param ports the ports with which the settings were written
+     * @throws health.countersign.processes.ProcessFailedException with the tail of its log, if a process does not
+     *     become ready
+     */
+    public void start(ConsortiumFolder folder, ProgramPorts ports) {
+        start(AnyProgram.BROKER, folder.broker(), ports.sharedManagement().applyAsInt(0));
+        start(AnyProgram.LEDGER, folder.ledger(), ports.sharedManagement().applyAsInt(1));
+        running.forEach(ProgramProcess::awaitReady);
+    }
+
+    private void start(AnyProgram program, Path settings, int management) {
+        String name = program.toString();
+        Program launch = new Program(name, settings, management, environment.apply(name));
+        running.add(ProgramProcess.start(program, launch, logs));
+    }
+
+    /** Returns the broker's process, followed by the ledger node's. */
+    public List<ProgramProcess> running() {
+        return List.copyOf(running);
+    }
+
+    /**
+     * Stops the ledger node and then the broker. It is synchronized because a failed start and the JVM's shutdown may
+     * both call it.
+     */
+    @Override
+    public synchronized void close() {
+        for (int last = running.size() - 1; last >= 0; last--) {
+            running.remove(last).stop();
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package health.countersign.lab.cluster;
+
+import health.countersign.lab.run.AnyProgram;
+import health.countersign.processes.JavaProgram;
+import health.countersign.processes.ManagedProcess;
+import health.countersign.processes.ProcessSpec;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** One Countersign program that runs as a child process. */
+public final class ProgramProcess {
+    private static final String MAIN = "health.countersign.lab.LabMain";
+
+    /**
+     * The JVM options. The C2 compiler is disabled, because many short-lived processes share a few cores and it would
+     * not pay off.
+     */
+    private static final List<String> JVM_OPTIONS =
+            List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().connectTimeout(PROBE_TIMEOUT).build();
+
+    private final ProcessSpec spec;
+    private final URI management;
+    private volatile ManagedProcess process;
+    private boolean stopped;
+
+    private ProgramProcess(ProcessSpec spec, URI management) {
+        this.spec = spec;
+        this.management = management;
+    }
+
+    /**
+     * Starts a program without waiting for it; see {@link #awaitReady}.
+     *
+     * @param logs the directory for its log file, {@code NAME.log}
+     * @param settings its name and configuration
+     */
+    public static ProgramProcess start(AnyProgram program, Program settings, Path logs) {
+        ProcessSpec spec = new ProcessSpec(
+                settings.name(),
+                JavaProgram.command(
+                        MAIN,
+                        JVM_OPTIONS,
+                        List.of(
+                                "run",
+                                program.toString(),
+                                "--settings",
+                                settings.file().toString())),
+                settings.overlay(),
+                logs);
+        // Kill a leftover process of an aborted run. It holds our ports, and nothing else would stop it.
+        ManagedProcess.find(logs, settings.name()).ifPresent(ManagedProcess::kill);
+        ProgramProcess started = new ProgramProcess(spec, URI.create("http://127.0.0.1:" + settings.management()));
+        started.restart();
+        return started;
+    }
+
+    /**
+     * The launch configuration of a program.
+     *
+     * @param name a name that is unique within the log directory
+     * @param file its settings file
+     * @param management its management port
+     * @param overlay environment variables that override the settings
+     */
+    public record Program(String name, Path file, int management, Map<String, String> overlay) {
+        public Program {
+            overlay = Map.copyOf(overlay);
+        }
+
+        /** Creates a configuration without overrides of the settings file. */
+        public Program(String name, Path file, int management) {
+            this(name, file, management, Map.of());
+        }
+    }
+
+    public String name() {
+        return spec.name();
+    }
+
+    /** Returns the address of the program's management port. */
+    public URI management() {
+        return management;
+    }
+
+    /** Returns the current process, which changes with each restart. */
+    public ManagedProcess process() {
+        return process;
+    }
+
+    /**
+     * Starts the program again after its process has ended.
+     *
+     * @throws IllegalStateException if the program was stopped, because the new process would outlive the shutdown
+     */
+    public synchronized void restart() {
+        if (stopped) {
+            throw new IllegalStateException("cannot restart " + name() + ": it was stopped permanently");
+        }
+        process = ManagedProcess.start(spec);
+    }
+
+    /** Waits until the program reports that it is ready. */
+    public void awaitReady() {
+        process.await("was ready", START_TIMEOUT, this::isReady);
+    }
+
+    public boolean isReady() {
+        try {
+            HttpRequest request = HttpRequest.newBuilder(management.resolve("/readyz"))
+                    .timeout(PROBE_TIMEOUT)
+                    .build();
+            return HTTP.send(request, BodyHandlers.discarding()).statusCode() == 200;
+        } catch (IOException notYet) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Stops the program gracefully. It cannot be restarted afterward. */
+    public void stop() {
+        synchronized (this) {
+            stopped = true;
+        }
+        process.terminate(STOP_TIMEOUT);
+    }
+}

@@ -1,0 +1,57 @@
+package health.countersign.lab.demo;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.records.FhirFileReader;
+import health.countersign.app.records.FhirRecords;
+import health.countersign.app.records.SourceEntry;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Loads the bundles that the demo sends: the user's files, or the synthetic patients that ship with the program. */
+final class DemoBundles {
+    private DemoBundles() {}
+
+    /** Reads the given file or folder, or the bundled patients if there is none. */
+    static FhirRecords read(Optional<Path> input) {
+        try {
+            FhirRecords records = input.isPresent()
+                    ? FhirFileReader.read(List.of(input.get()), InputStream.nullInputStream())
+                    : new FhirRecords(bundled(), List.of(), List.of(), List.of());
+            if (records.entries().isEmpty()) {
+                throw CommandFailure.usage(noBundlesMessage(input, records));
+            }
+            return records;
+        } catch (IOException unreadable) {
+            throw CommandFailure.usage("cannot read the FHIR bundles: " + unreadable.getMessage(), unreadable);
+        }
+    }
+
+    private static String noBundlesMessage(Optional<Path> input, FhirRecords records) {
+        String source = input.map(Path::toString).orElse("the built-in sample data");
+        return "no FHIR bundles found in %s (expected %s)%s"
+                .formatted(
+                        source,
+                        FhirFileReader.EXTENSIONS,
+                        records.failures().stream()
+                                .map(failure -> System.lineSeparator() + "  " + failure.text())
+                                .collect(Collectors.joining()));
+    }
+
+    private static List<SourceEntry> bundled() throws IOException {
+        List<SourceEntry> entries = new ArrayList<>();
+        for (int number = 1; ; number++) {
+            String name = "patient-%d.json.gz".formatted(number);
+            try (InputStream file = DemoBundles.class.getResourceAsStream("/patients/" + name)) {
+                if (file == null) {
+                    return entries;
+                }
+                entries.addAll(FhirFileReader.readFile(name, file));
+            }
+        }
+    }
+}

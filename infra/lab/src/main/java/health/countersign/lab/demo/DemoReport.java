@@ -1,0 +1,144 @@
+package health.countersign.lab.demo;
+
+import health.countersign.app.submit.EntryResult;
+import health.countersign.app.submit.ImportRun;
+import health.countersign.app.verify.LaneReport;
+import health.countersign.app.verify.LedgerReport;
+import health.countersign.lab.attack.Attacks;
+import health.countersign.lab.load.LatencyHistogram;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The result of a demo, printable as a table.
+ *
+ * @param tally the outcomes of the entries
+ * @param load the throughput and latency of the changes
+ * @param attacks the results of the attacks
+ * @param flawedChange the invalid change that an attack left on the ledger, which verification must flag
+ * @param before the ledger's verification report before the demo, which may contain flaws from the attacks of an
+ *     earlier demo
+ * @param ledger the verification report of a fresh process after the demo
+ * @param allowRefused whether entries may be refused or left out
+ * @param faults any other problems
+ */
+record DemoReport(
+        ImportTally tally,
+        Load load,
+        Attacks.Report attacks,
+        Optional<String> flawedChange,
+        LedgerReport before,
+        LedgerReport ledger,
+        boolean allowRefused,
+        List<String> faults) {
+    DemoReport {
+        faults = List.copyOf(faults);
+    }
+
+    /**
+     * The throughput and latency of the patients' changes.
+     *
+     * @param latencies the latencies of the Bundles in which the changes were sent
+     */
+    record Load(int changes, double seconds, LatencyHistogram latencies) {
+        static Load of(ImportRun.Result submitted, double seconds) {
+            long changes = submitted.results().stream()
+                    .map(EntryResult::change)
+                    .filter(change -> !change.isEmpty())
+                    .distinct()
+                    .count();
+            LatencyHistogram latencies = new LatencyHistogram();
+            submitted.nanos().forEach(latencies::add);
+            return new Load((int) changes, seconds, latencies);
+        }
+
+        double perSecond() {
+            return seconds <= 0 ? 0 : changes / seconds;
+        }
+    }
+
+    /**
+     * Returns whether no entry was lost unexpectedly, every attack was blocked, and the ledger has only the expected
+     * flaws.
+     */
+    boolean isSuccessful() {
+        return problems().isEmpty();
+    }
+
+    /** Returns a sentence for each problem. */
+    List<String> problems() {
+        List<String> problems = new ArrayList<>(faults);
+        if (!allowRefused) {
+            problems.addAll(losses());
+        }
+        if (tally.unaccounted() > 0) {
+            problems.add("%,d entries are not accounted for".formatted(tally.unaccounted()));
+        }
+        if (attacks.blockedCount() < attacks.results().size()) {
+            problems.add(
+                    "%d attacks were not blocked".formatted(attacks.results().size() - attacks.blockedCount()));
+        }
+        List<LaneReport.Violation> found = new ArrayList<>(ledger.flaws());
+        found.removeAll(before.flaws());
+        found.stream()
+                .filter(violation ->
+                        violation.change().isEmpty() || !violation.change().equals(flawedChange))
+                .forEach(violation -> problems.add("violation on the ledger: " + violation.line()));
+        if (flawedChange.isPresent()
+                && found.stream().noneMatch(violation -> violation.change().equals(flawedChange))) {
+            problems.add("verification did not detect the change that was committed without a quorum");
+        }
+        return problems;
+    }
+
+    /** Describes the patient data that did not reach a card. */
+    private List<String> losses() {
+        List<String> losses = new ArrayList<>();
+        if (tally.refusedCount() > 0) {
+            losses.add("%,d entries were refused".formatted(tally.refusedCount()));
+        }
+        if (tally.leftOutCount() > 0) {
+            losses.add("%,d entries were left out".formatted(tally.leftOutCount()));
+        }
+        return losses;
+    }
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        lines.add(row("entries read", "%,d".formatted(tally.read())));
+        lines.add(row("  committed", "%,d".formatted(tally.committed())));
+        tally.refused().forEach((reason, count) -> lines.add(row("  refused", "%,d  %s".formatted(count, reason))));
+        tally.leftOut().forEach((reason, count) -> lines.add(row("  not sent", "%,d  %s".formatted(count, reason))));
+        lines.add(row("  unaccounted for", "%,d".formatted(tally.unaccounted())));
+        lines.add(row(
+                "changes committed",
+                "%,d in %.1f s, %.0f changes/s".formatted(load.changes(), load.seconds(), load.perSecond())));
+        lines.add(row("submit to committed", load.latencies().toString()));
+        lines.add(row(
+                "transactions",
+                "%,d in %d lanes"
+                        .formatted(ledger.transactions(), ledger.lanes().size())));
+        lines.add(row(
+                "attacks",
+                "%d of %d refused or flagged"
+                        .formatted(attacks.blockedCount(), attacks.results().size())));
+        ledger.lanes().forEach(lane -> {
+            String verdict = lane.isValid() ? "valid" : "valid except for violations caused by an attack";
+            lines.add(row(
+                    "lane " + lane.lane(),
+                    "%,d transactions, %,d changes, %s".formatted(lane.transactions(), lane.changes(), verdict)));
+            lane.flaws().forEach(violation -> lines.add(row("", violation.line())));
+        });
+        if (allowRefused) {
+            losses().forEach(loss -> lines.add(row("allowed", loss)));
+        }
+        problems().forEach(problem -> lines.add(row("PROBLEM", problem)));
+        lines.add(row("verdict", isSuccessful() ? "all checks passed" : "some checks FAILED"));
+        return lines;
+    }
+
+    private static String row(String name, String value) {
+        return "  %-20s %s".formatted(name, value);
+    }
+}

@@ -1,0 +1,147 @@
+package health.countersign.lab.demo;
+
+import health.countersign.app.console.Console;
+import health.countersign.app.console.ProgressReporter;
+import health.countersign.app.records.FhirRecords;
+import health.countersign.app.records.SourceEntry;
+import health.countersign.app.submit.ImportRun;
+import health.countersign.app.verify.LedgerReport;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import health.countersign.lab.attack.AttackContext;
+import health.countersign.lab.attack.Attacks;
+import health.countersign.lab.attack.ConsortiumClients;
+import health.countersign.lab.attack.MessageForger;
+import health.countersign.lab.attack.RoleAssignment;
+import health.countersign.lab.attack.TargetCard;
+import health.countersign.lab.attack.TopicObserver;
+import health.countersign.lab.local.RunningConsortium;
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.operations.WallClock;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Runs the demo against a running consortium. Calls block. */
+public final class DemoRun {
+    private static final long TIMEOUT_SECONDS = 180;
+    private static final Duration TIMEOUT = Duration.ofSeconds(TIMEOUT_SECONDS);
+
+    private final Console console;
+    private final DemoSettings settings;
+    private final FhirRecords records;
+
+    /** Creates the demo. The bundles are read here, before any program is started. */
+    public DemoRun(Console console, DemoSettings settings) {
+        this.console = console;
+        this.settings = settings;
+        this.records = DemoBundles.read(settings.input());
+        records.failures().forEach(failure -> console.note("cannot read input: " + failure.text()));
+        records.ignored().forEach(file -> console.note("skipped input file: " + file));
+    }
+
+    /**
+     * Sends the patients, runs the attacks, verifies the ledger and prints a report.
+     *
+     * @param atMidpoint an action on the consortium that runs on another thread once half of the entries have an
+     *     outcome
+     * @return whether the demo succeeded
+     */
+    public boolean run(RunningConsortium consortium, Runnable atMidpoint) throws Exception {
+        List<SourceEntry> entries = records.entries();
+        RoleAssignment roles = new RoleAssignment(consortium.consortium().document());
+        console.line("%,d entries for %,d patients"
+                .formatted(
+                        entries.size(),
+                        entries.stream().filter(SourceEntry::isPatient).count()));
+        try (DemoSession session = new DemoSession(consortium.files())) {
+            ConsortiumClients clients = session.clients();
+            LedgerReport before = clients.audit().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            long start = System.nanoTime();
+            ImportRun.Result submitted = submit(clients, entries, atMidpoint);
+            double seconds = (System.nanoTime() - start) / 1e9;
+            List<String> faults = faults(consortium, clients, submitted);
+            EventLog log = EventLog.open(clients.vertx(), consortium.kafka(), new SimpleMeterRegistry());
+            Attacks attacks = new Attacks();
+            Attacks.Report attackReport = runAttacks(clients, roles, log, attacks);
+            log.close().await();
+            List<Integer> dead =
+                    new LaneLivenessCheck(clients, roles).findDeadLanes().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            dead.forEach(lane -> faults.add("lane %d did not commit any change after the attacks".formatted(lane)));
+            console.line("verifying every lane in a new process, using only the ledger and the consortium file");
+            LedgerReport verified = VerifyProcess.run(consortium.files(), consortium.addresses());
+            DemoReport report = new DemoReport(
+                    ImportTally.of(entries.size(), submitted),
+                    DemoReport.Load.of(submitted, seconds),
+                    attackReport,
+                    attacks.flawedChange(),
+                    before,
+                    verified,
+                    settings.allowRefused(),
+                    faults);
+            console.line("");
+            report.lines().forEach(console::line);
+            return report.isSuccessful();
+        }
+    }
+
+    /** Lists the unreadable input, and the outcomes on which the organizations disagree with the import's results. */
+    private List<String> faults(RunningConsortium consortium, ConsortiumClients clients, ImportRun.Result submitted) {
+        List<OrganizationId> organizations =
+                List.copyOf(consortium.addresses().services().keySet());
+        List<String> faults = new ArrayList<>(new OutcomeCrossCheck(clients, organizations)
+                .differences(submitted.results())
+                .await());
+        records.failures().forEach(failure -> faults.add("cannot read input: " + failure.text()));
+        return faults;
+    }
+
+    private ImportRun.Result submit(ConsortiumClients clients, List<SourceEntry> entries, Runnable atMidpoint) {
+        int total = entries.size();
+        try (ProgressReporter progress = new MidpointTrigger(console.progress("entries", total), total, atMidpoint)) {
+            return newImport(clients, settings.inFlight(), progress)
+                    .run(entries)
+                    .await();
+        }
+    }
+
+    static ImportRun newImport(ConsortiumClients clients, int concurrency, ProgressReporter progress) {
+        RoleAssignment roles = new RoleAssignment(clients.consortium().document());
+        Function<Section, OrganizationId> authors = section -> switch (section) {
+            case BILLING -> roles.billing();
+            case INSURANCE -> roles.insurance();
+            case IDENTITY, MEDICAL, CONSENT -> roles.author();
+        };
+        return new ImportRun(
+                clients.vertx(),
+                clients.members()::of,
+                new ImportRun.Settings(authors, "?reason=demo", TIMEOUT, concurrency),
+                progress);
+    }
+
+    private Attacks.Report runAttacks(ConsortiumClients clients, RoleAssignment roles, EventLog log, Attacks attacks)
+            throws Exception {
+        console.line("running attacks through HTTP, Kafka topics and the ledger API:");
+        TopicObserver observer = TopicObserver.watch(
+                        log, clients.consortium().document().lanes())
+                .await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        try {
+            TargetCard victim = TargetCard.create(clients, roles).await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            AttackContext context = new AttackContext(
+                    clients, roles, log, new MessageForger(clients, WallClock.system()), observer, victim);
+            return attacks.run(context, (attack, result) -> {
+                console.line("  %-11s %s".formatted(result.blocked() ? "blocked" : "NOT BLOCKED", attack.name()));
+                console.line("              tried: " + attack.description());
+                if (!result.blocked()) {
+                    console.line("              must:  " + attack.expectation());
+                }
+                console.line("              seen:  " + result.reason());
+            });
+        } finally {
+            observer.close().await();
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package health.countersign.lab.demo;
+
+import health.countersign.app.submit.EntryResult;
+import health.countersign.app.submit.EntryResult.State;
+import health.countersign.app.submit.ImportRun;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Counts the outcomes of all entries that were read. An entry that several patients share counts as committed if it is
+ * on all of their cards.
+ *
+ * @param committed the number of entries that are on their cards
+ * @param refused the number of entries that were not accepted, by reason
+ * @param leftOut the number of entries that belong on no card, by reason
+ * @param unaccounted the number of entries with no known outcome, which must be zero
+ */
+public record ImportTally(
+        int read, int committed, Map<String, Long> refused, Map<String, Long> leftOut, int unaccounted) {
+    public static ImportTally of(int read, ImportRun.Result submitted) {
+        Map<String, Long> refused = new TreeMap<>();
+        Map<String, Long> leftOut = new TreeMap<>();
+        for (EntryResult result : submitted.results()) {
+            if (!result.isOnCard()) {
+                (result.state() == State.LEFT_OUT ? leftOut : refused).merge(result.reason(), 1L, Long::sum);
+            }
+        }
+        int known = submitted.results().size();
+        int committed = known - (int) (count(refused) + count(leftOut));
+        return new ImportTally(read, committed, refused, leftOut, read - submitted.repeated() - known);
+    }
+
+    private static long count(Map<String, Long> reasons) {
+        return reasons.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    public long refusedCount() {
+        return count(refused);
+    }
+
+    public long leftOutCount() {
+        return count(leftOut);
+    }
+}

@@ -1,0 +1,59 @@
+package health.countersign.lab.demo;
+
+import health.countersign.client.Change;
+import health.countersign.domain.CardId;
+import health.countersign.lab.attack.ConsortiumClients;
+import health.countersign.lab.attack.FhirSamples;
+import health.countersign.lab.attack.RoleAssignment;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Opens cards until every lane has committed one, to check that the system still works after the preceding steps. */
+final class LaneLivenessCheck {
+    private static final int ROUNDS = 20;
+
+    private final ConsortiumClients clients;
+    private final RoleAssignment roles;
+    private final Set<Integer> alive = new ConcurrentSkipListSet<>();
+
+    LaneLivenessCheck(ConsortiumClients clients, RoleAssignment roles) {
+        this.clients = clients;
+        this.roles = roles;
+    }
+
+    /** Returns the lanes that committed nothing. */
+    Future<List<Integer>> findDeadLanes() {
+        int lanes = clients.consortium().document().lanes();
+        return round(lanes, ROUNDS)
+                .map(v -> IntStream.range(0, lanes)
+                        .boxed()
+                        .filter(lane -> !alive.contains(lane))
+                        .toList());
+    }
+
+    private Future<Void> round(int lanes, int rounds) {
+        if (alive.size() == lanes || rounds == 0) {
+            return Future.succeededFuture();
+        }
+        return Future.all(Stream.generate(() -> openCard(lanes)).limit(lanes).toList())
+                .compose(v -> round(lanes, rounds - 1));
+    }
+
+    private Future<Void> openCard(int lanes) {
+
+        Change opening = Change.of("still working")
+                .entry(FhirSamples.patient(UUID.randomUUID().toString()));
+        return clients.open(roles.author(), opening)
+                .compose(accepted -> clients.outcomes().of(accepted.change()).map(outcome -> {
+                    if (outcome.isCommitted()) {
+                        alive.add(new CardId(accepted.card()).lane(lanes));
+                    }
+                    return null;
+                }));
+    }
+}

@@ -1,0 +1,57 @@
+package health.countersign.lab.demo;
+
+import health.countersign.app.submit.EntryResult;
+import health.countersign.domain.OrganizationId;
+import health.countersign.lab.attack.ConsortiumClients;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** Checks the outcomes reported by the event stream against the organizations' REST APIs. */
+final class OutcomeCrossCheck {
+    private static final int CONCURRENCY = 32;
+
+    private final ConsortiumClients clients;
+    private final List<OrganizationId> organizations;
+
+    OutcomeCrossCheck(ConsortiumClients clients, List<OrganizationId> organizations) {
+        this.clients = clients;
+        this.organizations = List.copyOf(organizations);
+    }
+
+    /**
+     * Returns the mismatches. Each change is looked up at one organization, and the lookups are spread over the
+     * organizations.
+     */
+    Future<List<String>> differences(List<EntryResult> results) {
+        ConcurrentLinkedQueue<EntryResult> waiting = new ConcurrentLinkedQueue<>(
+                results.stream().filter(result -> !result.change().isEmpty()).toList());
+        List<String> differences = java.util.Collections.synchronizedList(new ArrayList<>());
+        List<Future<Void>> workers = new ArrayList<>();
+        for (int worker = 0; worker < CONCURRENCY; worker++) {
+            workers.add(checkNext(waiting, organizations.get(worker % organizations.size()), differences));
+        }
+        return Future.all(workers).map(all -> List.copyOf(differences));
+    }
+
+    private Future<Void> checkNext(
+            ConcurrentLinkedQueue<EntryResult> waiting, OrganizationId organization, List<String> differences) {
+        EntryResult result = waiting.poll();
+        if (result == null) {
+            return Future.succeededFuture();
+        }
+        return clients.retrying()
+                .send(() -> clients.members().proposal(organization, result.change()))
+                .compose(reply -> {
+                    String state = reply.isSuccess()
+                            ? reply.json().getString("state", "?")
+                            : reply.problem().toString();
+                    if (result.isOnCard() != state.equals("committed")) {
+                        differences.add("%s disagrees with the import result for change %s; it reports: %s"
+                                .formatted(organization, result.change(), state));
+                    }
+                    return checkNext(waiting, organization, differences);
+                });
+    }
+}

@@ -1,0 +1,41 @@
+package health.countersign.lab.load;
+
+/** Samples the number of changes that were sent but not yet completed during a load run. */
+final class BacklogSampler {
+    /** The backlog may fluctuate by this many seconds' worth of changes without counting as growing. */
+    private static final double SLACK_SECONDS = 0.5;
+
+    private final int total;
+    private final double rate;
+    private final double[] sum = new double[3];
+    private final int[] samples = new int[3];
+
+    BacklogSampler(int total, double rate) {
+        this.total = total;
+        this.rate = rate;
+    }
+
+    /** Records a sample, given the numbers of changes sent and completed so far. */
+    void sample(int sent, int done) {
+        int third = Math.min(2, (int) (3L * sent / total));
+        sum[third] += sent - done;
+        samples[third]++;
+    }
+
+    /**
+     * Returns whether the backlog in the last third of the run was no larger than in the second third, within the
+     * slack.
+     */
+    boolean isSteady() {
+        return mean(2) - mean(1) <= SLACK_SECONDS * rate;
+    }
+
+    /** Returns the mean backlog in the last third of the run. */
+    double finalMean() {
+        return mean(2);
+    }
+
+    private double mean(int third) {
+        return samples[third] == 0 ? 0 : sum[third] / samples[third];
+    }
+}

@@ -1,0 +1,146 @@
+package health.countersign.lab.load;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.ExitCode;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.lab.attack.ConsortiumClients;
+import health.countersign.lab.attack.RoleAssignment;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntSupplier;
+
+/**
+ * An open-loop load test. Changes are sent on schedule, whether or not earlier ones have completed, and latency is
+ * measured from the scheduled time. Results are observed through HTTP and WebSocket. The methods block.
+ */
+public final class LoadRun {
+    private static final long TIMEOUT_SECONDS = 180;
+    private static final int OPEN_CONCURRENCY = 20;
+    private static final long SEED = 20_260_101;
+    private static final double STEP = 1.25;
+
+    private final ConsortiumClients clients;
+    private final ConsortiumDocument document;
+    private final Console console;
+    private final LoadSettings settings;
+    private final List<Long> processes;
+    private final LoadClient loadClient;
+    private List<Card> cards = List.of();
+
+    /**
+     * @param document the consortium document in force
+     * @param processes the ids of other processes whose CPU time is counted in addition to this one's
+     */
+    public LoadRun(
+            ConsortiumClients clients,
+            ConsortiumDocument document,
+            Console console,
+            LoadSettings settings,
+            List<Long> processes) {
+        this.clients = clients;
+        this.document = document;
+        this.console = console;
+        this.settings = settings;
+        this.processes = List.copyOf(processes);
+        this.loadClient = new LoadClient(clients, settings.bytes());
+    }
+
+    /** Opens the cards and sends the warm-up changes. */
+    public void warmUp() throws Exception {
+        openCards();
+        console.note("opened %d cards".formatted(cards.size()));
+        send("warm-up", settings.warmUp(), settings.rate());
+    }
+
+    /** Measures at the configured rate. */
+    public LoadResult measure() throws Exception {
+        return measure(settings.rate());
+    }
+
+    /**
+     * Starts at the configured rate and raises it by 25% per run until it is no longer sustained.
+     *
+     * @return the result of the highest sustained rate; empty if the first rate was not sustained
+     */
+    public Optional<LoadResult> findHighestRate() throws Exception {
+        Optional<LoadResult> sustained = Optional.empty();
+        for (double rate = settings.rate(); ; rate *= STEP) {
+            LoadResult result = measure(rate);
+            console.note("%.0f/s: %s, %.0f/s confirmed, submit to delivered %s"
+                    .formatted(
+                            rate,
+                            result.measured().verdict(),
+                            result.measured().confirmedRate(),
+                            result.measured().delivered()));
+            if (!result.isSustained()) {
+                return sustained;
+            }
+            sustained = Optional.of(result);
+        }
+    }
+
+    private LoadResult measure(double rate) throws Exception {
+        LedgerBytes ledger =
+                await(LedgerBytes.start(clients.ledger(), clients.consortium().lanes()), TIMEOUT_SECONDS);
+        ProcessorTime processorTime = new ProcessorTime(processes);
+        ResourceCounters resourceCounters = new ResourceCounters();
+        Measurements measured = send("load", settings.changes(), rate);
+        int organizations = document.organizations().size();
+        return new LoadResult(
+                measured,
+                processorTime.seconds(),
+                SignatureCost.measure(averageParties(), organizations),
+                resourceCounters.sinceStart(),
+                await(ledger.usage(), TIMEOUT_SECONDS),
+                organizations);
+    }
+
+    /** Returns the average number of parties of a card. */
+    private double averageParties() {
+        return document.partners().values().stream()
+                .mapToInt(partners -> partners.size() + 1)
+                .average()
+                .orElse(document.organizations().size());
+    }
+
+    private Measurements send(String task, int changes, double rate) throws Exception {
+        IntSupplier chosen = settings.distribution().sampler(cards.size(), SEED);
+        return await(
+                new OpenLoop(clients.vertx(), changes, rate, console.progress(task, changes))
+                        .run(() -> loadClient.send(cards.get(chosen.getAsInt()))),
+                TIMEOUT_SECONDS + (long) (changes / rate));
+    }
+
+    private static <T> T await(Future<T> future, long seconds) throws Exception {
+        try {
+            return future.await(seconds, TimeUnit.SECONDS);
+        } catch (TimeoutException late) {
+            throw new CommandFailure(
+                    ExitCode.NO,
+                    ("some changes were not confirmed within %d s:"
+                                    + " check that all services are running, or lower --rate")
+                            .formatted(seconds),
+                    late);
+        }
+    }
+
+    private void openCards() throws Exception {
+        RoleAssignment roleAssignment = new RoleAssignment(clients.consortium().document());
+        List<Card> opened = new ArrayList<>();
+        for (int begin = 0; begin < settings.cards(); begin += OPEN_CONCURRENCY) {
+            List<Future<Card>> opening = new ArrayList<>();
+            for (int n = begin; n < Math.min(begin + OPEN_CONCURRENCY, settings.cards()); n++) {
+                opening.add(loadClient.open(roleAssignment
+                        .medical()
+                        .get(n % roleAssignment.medical().size())));
+            }
+            opened.addAll(await(Future.all(opening).map(all -> all.<Card>list()), TIMEOUT_SECONDS));
+        }
+        cards = List.copyOf(opened);
+    }
+}

@@ -1,0 +1,109 @@
+package health.countersign.lab.load;
+
+/** Collects the counts and latencies of changes sent at one rate. */
+final class Measurements {
+    private static final double BILLION = 1e9;
+
+    private final int total;
+    private final double rate;
+    private final BacklogSampler backlog;
+    private final LatencyHistogram accepted = new LatencyHistogram();
+    private final LatencyHistogram committed = new LatencyHistogram();
+    private final LatencyHistogram delivered = new LatencyHistogram();
+    private int failed;
+    private int refused;
+    private double seconds;
+    private double quarter;
+    private double threeQuarters;
+
+    Measurements(int total, double rate) {
+        this.total = total;
+        this.rate = rate;
+        this.backlog = new BacklogSampler(total, rate);
+    }
+
+    void add(long startNanos, long due, ChangeTimestamps times) {
+        accepted.add(times.accepted() - due);
+        committed.add(times.committed() - due);
+        delivered.add(times.delivered() - due);
+        seconds = Math.max(seconds, (times.delivered() - startNanos) / BILLION);
+        quarter = 4L * confirmed() <= total ? seconds : quarter;
+        threeQuarters = 4L * confirmed() <= 3L * total ? seconds : threeQuarters;
+    }
+
+    void countFailure() {
+        failed++;
+    }
+
+    /** Counts a change that was rejected because too many others were waiting. */
+    void countRefusal() {
+        refused++;
+    }
+
+    BacklogSampler backlog() {
+        return backlog;
+    }
+
+    int confirmed() {
+        return (int) delivered.count();
+    }
+
+    int refused() {
+        return refused;
+    }
+
+    int done() {
+        return confirmed() + failed + refused;
+    }
+
+    /** Returns the number of changes sent per second. */
+    double offered() {
+        return rate;
+    }
+
+    /** Returns the seconds from the first scheduled send to the last delivery. */
+    double seconds() {
+        return seconds;
+    }
+
+    /** Returns the number of confirmed changes per second. */
+    double confirmedRate() {
+        return seconds == 0 ? 0 : confirmed() / seconds;
+    }
+
+    /**
+     * Returns the confirmation rate of the middle half of the changes. In a short burst, this excludes the start, when
+     * nothing has completed yet, and the end, when some lanes are idle.
+     */
+    double middleRate() {
+        return threeQuarters > quarter ? total / 2.0 / (threeQuarters - quarter) : confirmedRate();
+    }
+
+    /** Returns whether all changes were accepted and confirmed, and the backlog did not grow. */
+    boolean isSustained() {
+        return failed == 0 && refused == 0 && backlog.isSteady();
+    }
+
+    /** Returns a human-readable statement that the rate was sustained, or the reason why it was not. */
+    String verdict() {
+        if (isSustained()) {
+            return "held";
+        }
+        if (!backlog.isSteady()) {
+            return "the queue is growing";
+        }
+        return failed > 0 ? "%,d failed".formatted(failed) : "%,d refused".formatted(refused);
+    }
+
+    LatencyHistogram accepted() {
+        return accepted;
+    }
+
+    LatencyHistogram committed() {
+        return committed;
+    }
+
+    LatencyHistogram delivered() {
+        return delivered;
+    }
+}

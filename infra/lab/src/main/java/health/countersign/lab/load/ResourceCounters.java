@@ -1,0 +1,93 @@
+package health.countersign.lab.load;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import org.apache.commons.io.function.Uncheck;
+
+/**
+ * Counts costly events in this process after this instance was created: wake-ups of threads that are still alive,
+ * requests to an embedded broker, and bytes written to the event log. Wake-ups are only available with Linux's {@code
+ * /proc}.
+ */
+final class ResourceCounters {
+    private static final Path THREADS = Path.of("/proc/self/task");
+    private static final String WAKE_UPS = "voluntary_ctxt_switches:";
+    private static final String REQUESTS = "kafka.network:type=RequestMetrics,name=RequestsPerSec,*";
+    private static final String LOG_BYTES =
+            "kafka.server:type=BrokerTopicMetrics,name=BytesInPerSec,topic=countersign*";
+
+    private final Counts baseline = Counts.now();
+
+    /** Counter values, either since the process started or between two points in time. */
+    record Counts(long wakeUps, long requests, long logBytes) {
+        private static Counts now() {
+            return new Counts(countWakeUps(), countRequests(), countLogBytes());
+        }
+    }
+
+    Counts sinceStart() {
+        Counts now = Counts.now();
+        return new Counts(
+                now.wakeUps() - baseline.wakeUps(),
+                now.requests() - baseline.requests(),
+                now.logBytes() - baseline.logBytes());
+    }
+
+    private static long countWakeUps() {
+        if (!Files.isDirectory(THREADS)) {
+            return 0;
+        }
+        try (Stream<Path> threads = Uncheck.apply(Files::list, THREADS)) {
+            return threads.mapToLong(ResourceCounters::wakeUps).sum();
+        }
+    }
+
+    private static long wakeUps(Path thread) {
+        try {
+            List<String> status = Files.readAllLines(thread.resolve("status"));
+            return status.stream()
+                    .filter(line -> line.startsWith(WAKE_UPS))
+                    .mapToLong(line ->
+                            Long.parseLong(line.substring(WAKE_UPS.length()).strip()))
+                    .sum();
+        } catch (IOException ended) {
+            return 0;
+        }
+    }
+
+    /** Counts broker requests. Kafka counts consumer fetches twice, so the separate consumer metric is excluded. */
+    private static long countRequests() {
+        return count(REQUESTS, type -> !type.getKeyProperty("request").equals("FetchConsumer"));
+    }
+
+    /**
+     * Counts the bytes written to the event log. Changelog topics are excluded: they hold validator state, which no
+     * organization reads.
+     */
+    private static long countLogBytes() {
+        return count(LOG_BYTES, type -> !type.getKeyProperty("topic").endsWith("-changelog"));
+    }
+
+    private static long count(String meters, Predicate<ObjectName> filter) {
+        MBeanServer server = ManagementFactory.getPlatformMBeanServer();
+        try {
+            long sum = 0;
+            for (ObjectName type : server.queryNames(new ObjectName(meters), null)) {
+                if (filter.test(type)) {
+                    sum += (Long) server.getAttribute(type, "Count");
+                }
+            }
+            return sum;
+        } catch (JMException e) {
+            throw new IllegalStateException("cannot read the Kafka broker's JMX metrics", e);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package health.countersign.lab.load;
+
+import health.countersign.domain.Signature;
+import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.SigningKey;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+
+/**
+ * The cost of one change's signatures alone on this machine. Every party of the card signs once. Each organization
+ * verifies the signatures of the others, and the validator and the notification service verify all of them.
+ *
+ * @param milliseconds the CPU time
+ */
+record SignatureCost(double milliseconds) {
+    private static final int ITERATIONS = 1_000;
+    private static final int SERVICES = 2;
+    private static final double MILLION = 1e6;
+
+    /** Measures the cost, which takes a few tenths of a second. */
+    static SignatureCost measure(double parties, int organizations) {
+        Ed25519 ed25519 = Ed25519.preferred();
+        SigningKey key = ed25519.signingKey(Ed25519.newSeed());
+        long start = processorTime();
+        Signature[] signatures = new Signature[ITERATIONS];
+        for (int i = 0; i < ITERATIONS; i++) {
+            signatures[i] = key.sign(message(i));
+        }
+        long signed = processorTime();
+        for (int i = 0; i < ITERATIONS; i++) {
+            if (!ed25519.verifies(key.publicKey(), message(i), signatures[i])) {
+                throw new IllegalStateException("a newly created signature failed verification");
+            }
+        }
+        long verified = processorTime();
+        double verifications = parties * (organizations - 1 + SERVICES);
+        double nanos = parties * (double) (signed - start) + verifications * (double) (verified - signed);
+        return new SignatureCost(nanos / ITERATIONS / MILLION);
+    }
+
+    /** Returns a message of about the size that organizations sign. */
+    private static byte[] message(int number) {
+        return ByteBuffer.allocate(300).putInt(number).array();
+    }
+
+    private static long processorTime() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    }
+}

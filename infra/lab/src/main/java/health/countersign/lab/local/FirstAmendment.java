@@ -1,0 +1,133 @@
+package health.countersign.lab.local;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.consortium.Addresses;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.LocalScopes;
+import health.countersign.app.consortium.LocalTokens;
+import health.countersign.client.Response;
+import health.countersign.consortium.amendment.AmendmentBuilder;
+import health.countersign.consortium.amendment.OfflineKeys;
+import health.countersign.domain.Amendment;
+import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.Consortium.MemberSignature;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.OrganizationId;
+import health.countersign.lab.client.MemberClients;
+import health.countersign.lab.client.RetryingSender;
+import health.countersign.lab.client.Tokens;
+import health.countersign.ledger.ConsortiumFile;
+import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.SigningKey;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Applies the first amendment to a running consortium. The consortium directory must hold the recovery keys of all
+ * members.
+ */
+public final class FirstAmendment {
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final long FIRST_PAUSE_MILLISECONDS = 20;
+    private static final long MAX_PAUSE_MILLISECONDS = 500;
+
+    private final Vertx vertx;
+    private final MemberClients members;
+    private final RetryingSender retrying;
+    private final long startNanos = System.nanoTime();
+
+    private FirstAmendment(Vertx vertx, MemberClients members) {
+        this.vertx = vertx;
+        this.members = members;
+        this.retrying = new RetryingSender(vertx, TIMEOUT.toNanos());
+    }
+
+    /**
+     * Submits the amendment unless it is already in force, then blocks until every service has seen it take effect on
+     * all lanes.
+     *
+     * @throws CommandFailure if a key is missing, a service rejects a request, or the operation takes more than five
+     *     minutes
+     */
+    public static void apply(ConsortiumFiles files) {
+        LocalTokens issuer = LocalTokens.of(files);
+        Tokens tokens =
+                new Tokens((caller, service) -> issuer.tokenAt(service, caller, "first-amendment", LocalScopes.ALL));
+        Vertx vertx = Vertx.vertx();
+        try (MemberClients members =
+                new MemberClients(vertx, Addresses.read(files.addresses()).services(), tokens)) {
+            Epoch firstEpoch = Epoch.first(ConsortiumFile.read(files.consortium(), Ed25519.preferred()));
+            new FirstAmendment(vertx, members).apply(files, firstEpoch);
+        } catch (IOException unreadable) {
+            throw failure(unreadable.toString(), unreadable);
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    private void apply(ConsortiumFiles files, Epoch firstEpoch) throws IOException {
+        OrganizationId first = firstEpoch.members().get(0);
+        if (!isInForce(first)) {
+            Buffer amendment = Buffer.buffer(
+                    CanonicalJson.bytes(signedAmendment(files, firstEpoch).tree()));
+            send(first, () -> members.of(first).post("/v1/consortium/amendments", amendment, Optional.empty()));
+        }
+        firstEpoch.members().forEach(this::awaitInForce);
+    }
+
+    private static Amendment signedAmendment(ConsortiumFiles files, Epoch firstEpoch) throws IOException {
+        Amendment amendment = new AmendmentBuilder(firstEpoch).build();
+        byte[] bytes = amendment.signedBytes();
+        List<MemberSignature> signatures = new ArrayList<>();
+        for (OrganizationId member : firstEpoch.members()) {
+            Path offline = files.offline().resolve(member.value());
+            SigningKey key = new OfflineKeys(member, offline, Ed25519.preferred())
+                    .keyFor(firstEpoch.document())
+                    .orElseThrow(() ->
+                            failure("the recovery key of %s is missing from %s".formatted(member, offline), null));
+            signatures.add(new MemberSignature(member, key.sign(bytes)));
+        }
+        return amendment.withSignatures(signatures);
+    }
+
+    private void awaitInForce(OrganizationId member) {
+        long pause = FIRST_PAUSE_MILLISECONDS;
+        while (!isInForce(member)) {
+            if (System.nanoTime() - startNanos > TIMEOUT.toNanos()) {
+                throw failure(
+                        "timed out waiting for %s to report that it is in force on all lanes".formatted(member), null);
+            }
+            vertx.timer(pause).await();
+            pause = Math.min(pause + FIRST_PAUSE_MILLISECONDS, MAX_PAUSE_MILLISECONDS);
+        }
+    }
+
+    private boolean isInForce(OrganizationId member) {
+        return send(member, () -> members.of(member).get("/v1/consortium/status")).json().getJsonArray("lanes").stream()
+                .allMatch(lane -> ((JsonObject) lane).getLong("version") > 1);
+    }
+
+    private Response send(OrganizationId member, Supplier<Future<Response>> request) {
+        Response reply = retrying.send(request)
+                .recover(cause ->
+                        Future.failedFuture(failure("the service of %s is not responding".formatted(member), cause)))
+                .await();
+        if (!reply.isSuccess()) {
+            throw failure("the service of %s returned an error: %s".formatted(member, reply.problem()), null);
+        }
+        return reply;
+    }
+
+    private static CommandFailure failure(String reason, Throwable cause) {
+        return CommandFailure.unreachable("could not apply the first amendment: " + reason, cause);
+    }
+}

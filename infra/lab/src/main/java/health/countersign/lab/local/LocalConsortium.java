@@ -1,0 +1,163 @@
+package health.countersign.lab.local;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.consortium.Addresses;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.GenesisWriter;
+import health.countersign.app.consortium.InfrastructureEndpoints;
+import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.OrganizationFolder;
+import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.app.consortium.RandomSecret;
+import health.countersign.consortium.keys.ConsortiumFounding;
+import health.countersign.domain.Consortium;
+import health.countersign.domain.OrganizationId;
+import health.countersign.embedded.broker.BrokerSettings;
+import health.countersign.embedded.broker.EmbeddedBroker;
+import health.countersign.embedded.ledger.EmbeddedLedgerNode;
+import health.countersign.embedded.ledger.LedgerSettings;
+import health.countersign.ledger.BigchainDbLedger;
+import health.countersign.ledger.BigchainDbSettings;
+import health.countersign.ledger.Ed25519;
+import health.countersign.platform.log.KafkaSettings;
+import health.countersign.platform.log.Topics;
+import io.vertx.core.Vertx;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
+
+/**
+ * Runs a whole consortium in one JVM: broker, ledger, members, validator and notification service. The methods block,
+ * so do not call them on an event loop.
+ */
+public final class LocalConsortium implements AutoCloseable {
+    private final LifecycleStack lifecycleStack;
+    private final ConsortiumFiles files;
+    private Consortium consortium;
+    private Addresses addresses;
+    private LocalIdentityProvider identityProvider;
+
+    private LocalConsortium(ConsortiumFiles files, LifecycleStack lifecycleStack) {
+        this.files = files;
+        this.lifecycleStack = lifecycleStack;
+    }
+
+    /**
+     * Starts all components in order. If one fails, those already started are stopped.
+     *
+     * @param onStarted receives each component's name and startup time in milliseconds
+     */
+    public static LocalConsortium start(LocalConsortiumSettings settings, BiConsumer<String, Long> onStarted) {
+        LocalConsortium local = new LocalConsortium(settings.files(), new LifecycleStack(onStarted));
+        try {
+            local.startComponents(settings);
+            return local;
+        } catch (Exception e) { // components throw many kinds of exceptions; the user gets one sentence
+            local.close();
+            Throwable cause = e instanceof ExecutionException wrapper ? wrapper.getCause() : e;
+            throw cause instanceof CommandFailure failure
+                    ? failure
+                    : CommandFailure.unreachable("could not start: " + cause.getMessage(), cause);
+        }
+    }
+
+    private void startComponents(LocalConsortiumSettings settings) throws Exception {
+        LocalPorts ports = settings.ports();
+        ports.requireUsable(ConsortiumFolder.size(files, settings.agreement()));
+
+        // The broker takes longest to start, so it is started first.
+        BrokerSettings brokerSettings = BrokerSettings.in(files.kafka()).withPort(ports.kafka());
+        CompletableFuture<EmbeddedBroker> starting =
+                lifecycleStack.startAsync("kafka", () -> EmbeddedBroker.start(brokerSettings), EmbeddedBroker::close);
+        ConsortiumFolder folder = lifecycleStack.start(
+                "consortium", () -> ConsortiumFolder.openOrCreate(files, settings.agreement()), none -> {});
+        consortium = folder.consortium();
+        Vertx vertx = lifecycleStack.start(
+                "event loops", Vertx::vertx, running -> running.close().await());
+        BigchainDbSettings.Node ledger =
+                settings.ledger().isPresent() ? settings.ledger().get() : ledger(vertx, ports);
+        lifecycleStack.start("lanes", () -> openLanes(vertx, ledger), none -> {});
+        String kafka = starting.get().bootstrapServers();
+        int lanes = consortium.document().lanes();
+        lifecycleStack.start(
+                "topics",
+                () -> Topics.create(vertx, KafkaSettings.at(kafka), lanes).await(),
+                none -> {});
+
+        InfrastructureEndpoints infrastructureEndpoints = InfrastructureEndpoints.plain(
+                List.of(kafka), List.of(new InfrastructureEndpoints.LedgerAddress(ledger.api(), ledger.stream())));
+        ProgramPorts servicePorts = ports.services();
+        identityProvider = startIdentityProvider(vertx);
+        List<OrganizationFolder> organizations = folder.organizations().stream()
+                .map(each -> each.withLogin(identityProvider.address()))
+                .toList();
+        LocalServices services = new LocalServices(files, infrastructureEndpoints, servicePorts);
+        Deployments deployments = new Deployments(vertx, lifecycleStack);
+        services.createAll(vertx, organizations, settings.validator()).forEach(deployments::deploy);
+        deployments.await();
+        addresses = folder.writeAddresses(infrastructureEndpoints, servicePorts);
+        identityProvider.registerPages(addresses.services(), addresses.notification());
+    }
+
+    private BigchainDbSettings.Node ledger(Vertx vertx, LocalPorts ports) throws Exception {
+        LedgerSettings settings = new LedgerSettings(files.ledger(), ports.ledger(), ports.ledgerStream());
+        EmbeddedLedgerNode node = lifecycleStack.start(
+                "ledger",
+                () -> EmbeddedLedgerNode.start(vertx, settings, Ed25519.preferred())
+                        .await(),
+                running -> running.close().await());
+        return new BigchainDbSettings.Node(node.uri(), node.eventsUri());
+    }
+
+    private LocalIdentityProvider startIdentityProvider(Vertx vertx) throws Exception {
+        return lifecycleStack.start(
+                "sign-in",
+                () -> LocalIdentityProvider.start(
+                                vertx, LocalTokens.of(files), RandomSecret.loadOrCreate(files.signInKey()))
+                        .await(),
+                running -> running.stop().await());
+    }
+
+    private Void openLanes(Vertx vertx, BigchainDbSettings.Node address) throws Exception {
+        BigchainDbLedger ledger = new BigchainDbLedger(vertx, BigchainDbSettings.of(address));
+        try {
+            return new GenesisWriter(vertx, ledger)
+                    .open(ConsortiumFounding.readGenesis(files.genesis()))
+                    .await();
+        } finally {
+            ledger.close();
+        }
+    }
+
+    public ConsortiumFiles files() {
+        return files;
+    }
+
+    /** Returns the files, addresses and Kafka settings that a client needs to use this consortium. */
+    public RunningConsortium running() {
+        return new RunningConsortium(files, consortium, addresses, KafkaSettings.at(addresses.kafka()));
+    }
+
+    public Addresses addresses() {
+        return addresses;
+    }
+
+    /** Returns a link that signs in the browser and redirects to an organization's records. */
+    public URI page(OrganizationId organization) {
+        return identityProvider.link(organization);
+    }
+
+    /** Returns a link that signs in the browser and redirects to the dashboard. */
+    public URI dashboard(OrganizationId organization) {
+        return identityProvider.dashboardLink(organization);
+    }
+
+    /** Stops all components in reverse start order. */
+    @Override
+    public void close() {
+        lifecycleStack.stop();
+    }
+}

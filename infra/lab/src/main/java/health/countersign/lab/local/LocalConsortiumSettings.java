@@ -1,0 +1,26 @@
+package health.countersign.lab.local;
+
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.consortium.keys.Agreement;
+import health.countersign.ledger.BigchainDbSettings;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Settings of a {@link LocalConsortium}.
+ *
+ * @param agreement the founders' agreement, used if no consortium exists yet
+ * @param ledger a ledger node that is already running; if empty, one is started in this JVM
+ * @param validator overrides of the validator's default settings, as environment variables
+ */
+public record LocalConsortiumSettings(
+        ConsortiumFiles files,
+        LocalPorts ports,
+        Agreement agreement,
+        Optional<BigchainDbSettings.Node> ledger,
+        Map<String, String> validator) {
+    /** Creates settings that use an embedded ledger node, which commits immediately. */
+    public LocalConsortiumSettings(ConsortiumFiles files, LocalPorts ports, Agreement agreement) {
+        this(files, ports, agreement, Optional.empty(), Map.of());
+    }
+}

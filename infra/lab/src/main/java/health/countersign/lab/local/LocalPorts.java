@@ -1,0 +1,130 @@
+package health.countersign.lab.local;
+
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.consortium.InfrastructureEndpoints;
+import health.countersign.app.consortium.ProgramKind;
+import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.processes.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * The ports of a local consortium; 0 selects any free port. The organizations' services use the ports after the
+ * dashboard's, in the order of the consortium document.
+ *
+ * @param ledger the port of the ledger's API; its event stream uses the next port
+ */
+public record LocalPorts(int dashboard, int kafka, int ledger) {
+    public static final int DASHBOARD = 8080;
+    public static final int KAFKA = 9092;
+    public static final int LEDGER = 9984;
+
+    private static final int MAX_PORT = 65_535;
+    /** With more organizations than this, a management port would collide with Kafka's default port. */
+    private static final int MAX_ORGANIZATIONS_BELOW_KAFKA = 11;
+
+    public static LocalPorts free() {
+        return new LocalPorts(0, 0, 0);
+    }
+
+    public int ledgerStream() {
+        return ledger == 0 ? 0 : ledger + 1;
+    }
+
+    /** Returns the port of the nth organization's service, counting from 0. */
+    public int service(int n) {
+        return dashboard == 0 ? 0 : dashboard + 1 + n;
+    }
+
+    /** Returns the ports for services that share one JVM. These services have no management ports. */
+    ProgramPorts services() {
+        return dashboard == 0
+                ? anyFree()
+                : new ProgramPorts(
+                        (program, n) -> program == ProgramKind.NOTIFICATION ? dashboard : service(n),
+                        (program, n) -> 0,
+                        part -> 0);
+    }
+
+    /** Returns the ports for programs that run as separate processes. Their additional ports are above the others. */
+    public ProgramPorts programs(int organizations) {
+        if (dashboard == 0) {
+            return anyFree();
+        }
+        ProgramPorts above = organizations > MAX_ORGANIZATIONS_BELOW_KAFKA
+                ? ProgramPorts.wide(dashboard + 1, organizations)
+                : ProgramPorts.from(dashboard + 1);
+        return new ProgramPorts(
+                (program, n) -> program == ProgramKind.NOTIFICATION && n == 0 ? dashboard : above.api(program, n),
+                above.management(),
+                above.sharedManagement());
+    }
+
+    /** Returns ports that are currently free. Repeated lookups on the result return the same ports. */
+    public static ProgramPorts anyFree() {
+        Map<String, Integer> taken = new ConcurrentHashMap<>();
+        Function<String, Integer> port =
+                use -> taken.computeIfAbsent(use, first -> FreePorts.take(1).get(0));
+        return new ProgramPorts(
+                (program, n) -> port.apply(program + " " + n),
+                (program, n) -> port.apply(program + " " + n + " management"),
+                part -> port.apply("shared " + part));
+    }
+
+    /** Returns the endpoints of a broker and a ledger node on these ports. */
+    public InfrastructureEndpoints infrastructure() {
+        List<Integer> free = FreePorts.take(3);
+        int api = ledger == 0 ? free.get(0) : ledger;
+        int stream = ledger == 0 ? free.get(1) : ledgerStream();
+        return InfrastructureEndpoints.plain(
+                List.of("127.0.0.1:" + (kafka == 0 ? free.get(2) : kafka)),
+                List.of(new InfrastructureEndpoints.LedgerAddress(
+                        URI.create("http://127.0.0.1:" + api), URI.create("ws://127.0.0.1:" + stream))));
+    }
+
+    /** Fails if any port is unusable. The error lists all ports that are in use. */
+    public void requireUsable(int services) {
+        List<String> taken = new ArrayList<>();
+        check(taken, dashboard, "the dashboard");
+        for (int n = 0; n < services; n++) {
+            check(taken, service(n), "a service");
+        }
+        check(taken, kafka, "Kafka");
+        check(taken, ledger, "the ledger's API");
+        check(taken, ledgerStream(), "the ledger's event stream");
+        if (!taken.isEmpty()) {
+            throw CommandFailure.unreachable(
+                    "these ports are in use: %s; free them, or choose other ports with --port, --kafka-port, "
+                                    .formatted(String.join(", ", taken))
+                            + "--ledger-port, or --free-ports",
+                    null);
+        }
+    }
+
+    private static void check(List<String> taken, int port, String use) {
+        if (port < 0 || port > MAX_PORT) {
+            throw CommandFailure.usage("%d is not a valid port for %s".formatted(port, use));
+        }
+        if (!isFree(port)) {
+            taken.add("%d (%s)".formatted(port, use));
+        }
+    }
+
+    static boolean isFree(int port) {
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            return true;
+        } catch (IOException inUse) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package health.countersign.lab.local;
+
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.InfrastructureEndpoints;
+import health.countersign.app.consortium.OrganizationFolder;
+import health.countersign.app.consortium.ProgramKind;
+import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.app.consortium.RandomSecret;
+import health.countersign.billing.BillingRules;
+import health.countersign.insurance.InsuranceRules;
+import health.countersign.medical.MedicalRules;
+import health.countersign.notification.NotificationSettings;
+import health.countersign.notification.NotificationVerticle;
+import health.countersign.platform.ServiceContext;
+import health.countersign.platform.log.EventLogs;
+import health.countersign.platform.operations.Health;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.platform.settings.Settings;
+import health.countersign.rules.RuleSet;
+import health.countersign.rules.RuleSettings;
+import health.countersign.server.MemberSettings;
+import health.countersign.server.MemberVerticle;
+import health.countersign.validator.ValidatorSettings;
+import health.countersign.validator.ValidatorVerticle;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Creates the services of a local consortium, each with the settings that {@code consortium init} writes for it. Local
+ * differences are applied as environment variables, as an operator would do.
+ */
+final class LocalServices {
+    private final ConsortiumFiles files;
+    private final InfrastructureEndpoints infrastructureEndpoints;
+    private final ProgramPorts ports;
+    /** Shared, because all services read and write the same topics. */
+    private final EventLogs logs = EventLogs.shared();
+
+    LocalServices(ConsortiumFiles files, InfrastructureEndpoints infrastructureEndpoints, ProgramPorts ports) {
+        this.files = files;
+        this.infrastructureEndpoints = infrastructureEndpoints;
+        this.ports = ports;
+    }
+
+    /**
+     * Creates all services, keyed by name and in start order. Do not start any before all are created, because creating
+     * one writes files that others read.
+     *
+     * @param validator additional environment variables for the validator
+     */
+    Map<String, VerticleBase> createAll(
+            Vertx vertx, List<OrganizationFolder> organizations, Map<String, String> validator) throws IOException {
+        Map<String, VerticleBase> services = new LinkedHashMap<>();
+        OrganizationFolder first = organizations.get(0);
+        services.put("validator", new ValidatorVerticle(validatorSettings(first, validator), newContext()));
+        for (OrganizationFolder organization : organizations) {
+            services.put(organization.organization().id().value(), member(organization));
+        }
+        services.put("notification", new NotificationVerticle(notificationSettings(first), newContext()));
+        return services;
+    }
+
+    private MemberVerticle member(OrganizationFolder organization) throws IOException {
+        MemberSettings settings = memberSettings(organization);
+        return new MemberVerticle(settings, newContext(), rules(organization.service(), settings.ruleSettings()));
+    }
+
+    /**
+     * Returns a member's settings. Its read model is only as durable as the broker, which is faster than the default.
+     */
+    MemberSettings memberSettings(OrganizationFolder organization) throws IOException {
+        return settings(
+                MemberSettings.class,
+                organization,
+                ProgramKind.SERVICE,
+                Map.of("COUNTERSIGN_STORE_SQLITE_DURABILITY", "process"));
+    }
+
+    /** Returns the validator's settings. The state of the lanes is stored outside the organizations' folders. */
+    ValidatorSettings validatorSettings(OrganizationFolder organization, Map<String, String> overrides)
+            throws IOException {
+        Map<String, String> environment = new HashMap<>(overrides);
+        environment.putIfAbsent("COUNTERSIGN_STREAMS_THREADS", "1"); // there are few lanes and few processors
+        environment.put("COUNTERSIGN_STREAMS_DIRECTORY", files.validator().toString());
+        return settings(ValidatorSettings.class, organization, ProgramKind.VALIDATOR, environment);
+    }
+
+    /**
+     * Returns the settings of the notification service, which serves the users of all organizations. Its cursor key is
+     * therefore stored outside the organizations' folders. So is the log of who was notified about which card, which is
+     * stored next to the consortium file.
+     */
+    NotificationSettings notificationSettings(OrganizationFolder organization) throws IOException {
+        Map<String, String> environment = Map.of(
+                "COUNTERSIGN_CURSOR_KEY",
+                        RandomSecret.loadOrCreate(files.cursorKey()).reveal(),
+                "COUNTERSIGN_WEBHOOKS_NETWORKS", "127.0.0.0/8,::1", // webhook endpoints are also on this machine
+                "COUNTERSIGN_CONSORTIUM", files.consortium().toString());
+        return settings(NotificationSettings.class, organization, ProgramKind.NOTIFICATION, environment);
+    }
+
+    private <S extends Record> S settings(
+            Class<S> type, OrganizationFolder organization, ProgramKind kind, Map<String, String> environment)
+            throws IOException {
+        return Settings.read(
+                type, organization.folder(), organization.tree(kind, infrastructureEndpoints, ports), environment);
+    }
+
+    private static RuleSet rules(String service, RuleSettings settings) {
+        return switch (service) {
+            case "insurance" -> InsuranceRules.ruleSet(settings);
+            case "billing" -> BillingRules.ruleSet(settings);
+            default -> MedicalRules.ruleSet(settings);
+        };
+    }
+
+    private ServiceContext newContext() {
+        SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+        return new ServiceContext(WallClock.system(), metrics, new Health(metrics), logs);
+    }
+}

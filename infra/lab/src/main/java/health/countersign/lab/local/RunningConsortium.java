@@ -1,0 +1,15 @@
+package health.countersign.lab.local;
+
+import health.countersign.app.consortium.Addresses;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.domain.Consortium;
+import health.countersign.platform.log.KafkaSettings;
+
+/**
+ * A running consortium, wherever its programs are hosted.
+ *
+ * @param files the consortium's files on this machine
+ * @param kafka Kafka settings with read and write access to all topics
+ */
+public record RunningConsortium(
+        ConsortiumFiles files, Consortium consortium, Addresses addresses, KafkaSettings kafka) {}

@@ -1,0 +1,176 @@
+package health.countersign.lab.cluster;
+
+import static health.countersign.processes.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.app.command.CommandResult;
+import health.countersign.app.consortium.Addresses;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.ConsortiumFolder;
+import health.countersign.app.consortium.InfrastructureEndpoints;
+import health.countersign.app.consortium.InfrastructureEndpoints.LedgerAddress;
+import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.client.Change;
+import health.countersign.client.Response;
+import health.countersign.consortium.keys.Agreement;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.PolicyParser;
+import health.countersign.domain.Role;
+import health.countersign.domain.Section;
+import health.countersign.domain.SectionTerms;
+import health.countersign.lab.ConsortiumFixtures;
+import health.countersign.lab.attack.FhirSamples;
+import health.countersign.lab.client.AcceptedChange;
+import health.countersign.lab.demo.DemoSession;
+import health.countersign.lab.leak.LeakCheck;
+import health.countersign.lab.local.LocalPorts;
+import health.countersign.lab.run.AnyProgram;
+import health.countersign.processes.FreePorts;
+import io.vertx.core.Future;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests a consortium as hospitals deploy it: each program is a separate process, started from the folders that {@code
+ * consortium init} creates. It also sends a patient record full of canaries and checks that none of them leaks.
+ */
+class SeparateProgramsIT {
+    private static final OrganizationId AUTHOR = new OrganizationId("hospital-a");
+
+    @TempDir
+    Path directory;
+
+    private ConsortiumFiles files;
+    private ConsortiumFolder folder;
+    private ProgramPorts ports;
+    private LeakCheck leaks;
+
+    @Test
+    void commitsAcrossProcessesAndAfterValidatorRestart() throws Exception {
+        createFolder();
+        ProgramProcess broker = startShared(AnyProgram.BROKER, folder.broker(), 0);
+        ProgramProcess ledger = startShared(AnyProgram.LEDGER, folder.ledger(), 1);
+        try {
+            ProgramProcess validator = changeAndKill(broker, ledger);
+            ledger.stop();
+            broker.stop();
+
+            leaks.checkFiles();
+            for (ProgramProcess program : List.of(broker, ledger, validator)) {
+                assertThat(program.process().logTail(1)).contains("\"message\":\"stopped\"", "\"code\":0");
+            }
+        } finally {
+            ledger.process().kill();
+            broker.process().kill();
+        }
+    }
+
+    /**
+     * Commits changes, then submits one while the validator is killed and waits for its commit after the restart.
+     * Returns the restarted validator.
+     */
+    private ProgramProcess changeAndKill(ProgramProcess broker, ProgramProcess ledger) throws Exception {
+        try (ConsortiumProcesses programs = startPrograms(broker, ledger);
+                DemoSession demoSession = new DemoSession(files)) {
+            String patient = UUID.randomUUID().toString();
+            AcceptedChange opened = await(ConsortiumFixtures.open(demoSession.clients(), AUTHOR, patient));
+            String encounter = UUID.randomUUID().toString();
+            await(ConsortiumFixtures.add(
+                    demoSession.clients(), AUTHOR, opened.card(), FhirSamples.encounter(encounter, patient)));
+            byte[] uncited = FhirSamples.claim(UUID.randomUUID().toString(), patient, encounter);
+            await(ConsortiumFixtures.add(
+                    demoSession.clients(), new OrganizationId("billing-office"), opened.card(), uncited));
+            leaks.send(demoSession.clients());
+            leaks.checkResponses(demoSession.clients(), programs);
+
+            ProgramProcess validator = programs.running().stream()
+                    .filter(program -> program.name().endsWith("-validator"))
+                    .findFirst()
+                    .orElseThrow();
+            validator.process().kill();
+            Change finding = Change.of("finding").entry(FhirSamples.observation("weight", patient, 70));
+            Future<Response> submitted = demoSession
+                    .clients()
+                    .members()
+                    .submit(AUTHOR, opened.card(), finding, UUID.randomUUID().toString());
+            await(submitted);
+            validator.restart();
+            await(ConsortiumFixtures.committed(demoSession.clients(), submitted));
+            return validator;
+        }
+    }
+
+    private void createFolder() throws Exception {
+        List<Integer> free = FreePorts.take(3);
+        InfrastructureEndpoints infrastructureEndpoints = InfrastructureEndpoints.plain(
+                List.of("127.0.0.1:" + free.get(0)),
+                List.of(new LedgerAddress(
+                        URI.create("http://127.0.0.1:" + free.get(1)), URI.create("ws://127.0.0.1:" + free.get(2)))));
+        files = new ConsortiumFiles(directory.resolve("data"));
+        ports = LocalPorts.anyFree();
+        folder = ConsortiumFolder.openOrCreate(files, restrictedAgreement());
+        folder.write(infrastructureEndpoints, ports);
+        leaks = new LeakCheck(files, folder.consortium().document());
+    }
+
+    /**
+     * Returns the local agreement with restricted readers. Only the identity section is readable by all, so each other
+     * section has a member that may not read it.
+     */
+    private static Agreement restrictedAgreement() {
+        Agreement defaults = Agreement.localExample();
+        Map<Section, SectionTerms> sections = new EnumMap<>(defaults.sections());
+        sections.computeIfPresent(Section.BILLING, (section, terms) -> readBy(terms, "billing", "insurance"));
+        sections.computeIfPresent(Section.INSURANCE, (section, terms) -> readBy(terms, "billing", "insurance"));
+        sections.put(
+                Section.CONSENT,
+                new SectionTerms(
+                        roles("medical"), roles("medical", "insurance"), PolicyParser.parse("all(role:insurance)")));
+        return new Agreement(
+                defaults.id(),
+                defaults.founders(),
+                sections,
+                defaults.sealPolicy(),
+                defaults.lanes(),
+                defaults.ledger());
+    }
+
+    private static SectionTerms readBy(SectionTerms terms, String... readers) {
+        return new SectionTerms(terms.writers(), roles(readers), terms.policy());
+    }
+
+    private static Set<Role> roles(String... names) {
+        return Stream.of(names).map(Role::new).collect(Collectors.toSet());
+    }
+
+    private ProgramProcess startShared(AnyProgram program, Path settings, int part) {
+        return ProgramProcess.start(
+                program,
+                new ProgramProcess.Program(
+                        program.toString(), settings, ports.sharedManagement().applyAsInt(part)),
+                files.log().getParent());
+    }
+
+    private ConsortiumProcesses startPrograms(ProgramProcess broker, ProgramProcess ledger) throws Exception {
+        broker.awaitReady();
+        ledger.awaitReady();
+        Addresses addresses = Addresses.read(files.addresses());
+        CommandResult.runAt(
+                        files.directory(),
+                        "consortium open @ --ledger %s --ledger-stream %s"
+                                .formatted(addresses.ledger(), addresses.ledgerStream()))
+                .ok();
+        ConsortiumProcesses programs = new ConsortiumProcesses(files.log().getParent());
+        programs.start(folder, ports, name -> {});
+        return programs;
+    }
+}

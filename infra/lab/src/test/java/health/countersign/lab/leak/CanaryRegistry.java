@@ -1,0 +1,87 @@
+package health.countersign.lab.leak;
+
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Section;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The canaries of a test run, and the organizations that may read each one: the parties of its card that the consortium
+ * document lists as readers of its section.
+ */
+public final class CanaryRegistry {
+    private final ConsortiumDocument document;
+    private final List<Secret> secrets = new ArrayList<>();
+    private final Set<String> all = new HashSet<>();
+    private int counter = 90_000;
+
+    private record Secret(String text, Section section, Parties parties) {}
+
+    public CanaryRegistry(ConsortiumDocument document) {
+        this.document = document;
+    }
+
+    /** Creates a canary that the readers of the section may read, on a card with the given parties. */
+    public String create(Section section, Parties parties) {
+        String text = create();
+        secrets.add(new Secret(text, section, parties));
+        return text;
+    }
+
+    /** Creates a canary that belongs to no section and must not spread beyond the service that receives it. */
+    public String create() {
+        String text = "Kanarie%05dqzj".formatted(++counter);
+        all.add(text);
+        return text;
+    }
+
+    /** Registers the canaries of a bundle whose card has all members as parties. */
+    public void add(CanaryBundle bundle) {
+        for (Section section : Section.values()) {
+            bundle.texts(section).forEach(text -> secrets.add(new Secret(text, section, Parties.ALL)));
+        }
+        add(bundle.canaries());
+    }
+
+    /** Registers strings that must not appear in shared data, regardless of who may read them. */
+    public void add(Collection<String> texts) {
+        all.addAll(texts);
+    }
+
+    /** Returns a scanner for all canaries. */
+    public CanaryScanner scanner() {
+        return new CanaryScanner(all);
+    }
+
+    /** Returns a scanner for the canaries that an organization may not read. */
+    public CanaryScanner forbiddenTo(OrganizationId reader) {
+        return new CanaryScanner(secrets.stream()
+                .filter(secret -> !reads(reader, secret.section(), secret.parties()))
+                .map(Secret::text)
+                .toList());
+    }
+
+    /** Returns whether an organization may read a section of a card. */
+    public boolean reads(OrganizationId reader, Section section, Parties parties) {
+        return isParty(reader, parties) && document.reads(reader, section);
+    }
+
+    /**
+     * Returns whether an organization may be shown leaves of a section of a card. This applies to the section's readers
+     * and to parties that write claims.
+     */
+    public boolean mayCite(OrganizationId requester, Section section, Parties parties) {
+        return reads(requester, section, parties)
+                || (isParty(requester, parties) && document.writes(requester, Section.BILLING));
+    }
+
+    /** Returns whether an organization is a party. A non-member is never a party. */
+    public boolean isParty(OrganizationId reader, Parties parties) {
+        return document.organization(reader).isPresent() && parties.include(reader);
+    }
+}

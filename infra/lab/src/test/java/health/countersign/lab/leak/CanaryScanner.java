@@ -1,0 +1,160 @@
+package health.countersign.lab.leak;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.InflaterInputStream;
+
+/**
+ * Searches bytes for canary strings. It detects UTF-8, UTF-16, hexadecimal, Base64 at each of its three alignments, and
+ * double Base64, which is how unencrypted content would appear. It also searches inside gzip and zlib streams.
+ */
+public final class CanaryScanner {
+    private static final int PREFIX_BYTES = Long.BYTES;
+    private static final int MAX_INFLATED_BYTES = 4 * 1024 * 1024;
+
+    private record Pattern(String canary, ByteBuffer bytes) {}
+
+    private final Map<Long, Set<Pattern>> patterns = new HashMap<>();
+
+    /** @param canaries strings of at least {@value #PREFIX_BYTES} bytes */
+    public CanaryScanner(Collection<String> canaries) {
+        for (String canary : canaries) {
+            add(canary, canary.getBytes(StandardCharsets.UTF_16LE));
+            add(canary, canary.getBytes(StandardCharsets.UTF_16BE));
+            addEncoded(canary, canary.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Creates a scanner for binary secrets, such as keys. Matches are reported in hexadecimal. */
+    public static CanaryScanner ofBytes(Collection<byte[]> secrets) {
+        CanaryScanner scan = new CanaryScanner(Set.of());
+        secrets.forEach(secret -> scan.addEncoded(HexFormat.of().formatHex(secret), secret));
+        return scan;
+    }
+
+    private void addEncoded(String canary, byte[] raw) {
+        add(canary, raw);
+        add(canary, HexFormat.of().formatHex(raw).getBytes(StandardCharsets.US_ASCII));
+        add(canary, HexFormat.of().withUpperCase().formatHex(raw).getBytes(StandardCharsets.US_ASCII));
+        base64(raw).forEach(once -> {
+            add(canary, once);
+            base64(once).forEach(twice -> add(canary, twice));
+        });
+    }
+
+    private void add(String canary, byte[] bytes) {
+        patterns.computeIfAbsent(ByteBuffer.wrap(bytes).getLong(), key -> new HashSet<>(1))
+                .add(new Pattern(canary, ByteBuffer.wrap(bytes)));
+    }
+
+    /** Returns the Base64 encodings at each alignment, in the standard and the URL-safe alphabet. */
+    private static Stream<byte[]> base64(byte[] raw) {
+        return Stream.of(Base64.getEncoder(), Base64.getUrlEncoder())
+                .flatMap(encoder -> IntStream.range(0, 3).mapToObj(before -> base64(raw, before, encoder)));
+    }
+
+    /**
+     * Returns the Base64 characters that depend only on these bytes, when they start {@code before} bytes into a
+     * three-byte group.
+     */
+    private static byte[] base64(byte[] raw, int before, Base64.Encoder encoder) {
+        byte[] shifted = new byte[before + raw.length];
+        System.arraycopy(raw, 0, shifted, before, raw.length);
+        byte[] text = encoder.withoutPadding().encode(shifted);
+        return Arrays.copyOfRange(text, (before * 8 + 5) / 6, shifted.length * 8 / 6);
+    }
+
+    /** Returns the first canary found in the bytes. */
+    public Optional<String> find(byte[] bytes) {
+        return findUncompressed(bytes).or(() -> findCompressed(bytes));
+    }
+
+    /** Searches at every offset where a gzip or zlib stream could start. A false start fails immediately. */
+    private Optional<String> findCompressed(byte[] bytes) {
+        for (int offset = 0; offset + 2 < bytes.length; offset++) {
+            boolean gzip = bytes[offset] == 0x1f
+                    && (bytes[offset + 1] & 0xff) == 0x8b
+                    && bytes[offset + 2] == Deflater.DEFLATED;
+            boolean zlib =
+                    bytes[offset] == 0x78 && ((bytes[offset] << Byte.SIZE) | (bytes[offset + 1] & 0xff)) % 31 == 0;
+            if (gzip || zlib) {
+                Optional<String> found = findUncompressed(inflate(bytes, offset, gzip));
+                if (found.isPresent()) {
+                    return found;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Inflates as much as possible from the given offset. */
+    private static byte[] inflate(byte[] bytes, int from, boolean gzip) {
+        ByteArrayInputStream in = new ByteArrayInputStream(bytes, from, bytes.length - from);
+        ByteArrayOutputStream inflated = new ByteArrayOutputStream();
+        try (InputStream stream = gzip ? new GZIPInputStream(in) : new InflaterInputStream(in)) {
+            for (int next = stream.read(); next >= 0 && inflated.size() < MAX_INFLATED_BYTES; next = stream.read()) {
+                inflated.write(next);
+            }
+        } catch (IOException truncated) {
+            // Search the data that was inflated before the stream was truncated or became invalid.
+        }
+        return inflated.toByteArray();
+    }
+
+    private Optional<String> findUncompressed(byte[] bytes) {
+        if (bytes.length < PREFIX_BYTES) {
+            return Optional.empty();
+        }
+        long key = ByteBuffer.wrap(bytes).getLong();
+        for (int end = PREFIX_BYTES; ; end++) {
+            Set<Pattern> candidates = patterns.get(key);
+            int start = end - PREFIX_BYTES;
+            if (candidates != null) {
+                for (Pattern each : candidates) {
+                    int length = each.bytes().remaining();
+                    if (start + length <= bytes.length
+                            && ByteBuffer.wrap(bytes, start, length).equals(each.bytes())) {
+                        return Optional.of(each.canary());
+                    }
+                }
+            }
+            if (end == bytes.length) {
+                return Optional.empty();
+            }
+            key = (key << Byte.SIZE) | (bytes[end] & 0xff);
+        }
+    }
+
+    /** Returns the files under a directory that contain a canary. */
+    public Set<Path> findInFiles(Path directory) throws IOException {
+        Set<Path> found = new TreeSet<>();
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                if (find(Files.readAllBytes(file)).isPresent()) {
+                    found.add(file);
+                }
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,132 @@
+package health.countersign.lab.leak;
+
+import static health.countersign.processes.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.LocalScopes;
+import health.countersign.app.consortium.LocalTokens;
+import health.countersign.app.consortium.ProgramKind;
+import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.lab.attack.ConsortiumClients;
+import health.countersign.lab.cluster.ConsortiumProcesses;
+import health.countersign.lab.cluster.ConsortiumProcesses.RunningProcess;
+import health.countersign.lab.demo.PatientLoad;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Checks a multi-process consortium for data leaks. It submits canaries, searches all responses and streams for them,
+ * and finally searches all stored files.
+ */
+public final class LeakCheck {
+    private static final OrganizationId AUTHOR = new OrganizationId("hospital-a");
+    /** All members except the clinic. */
+    private static final Parties RESTRICTED_PARTIES =
+            Parties.of(Stream.of("billing-office", "hospital-a", "hospital-b", "insurer")
+                    .map(OrganizationId::new)
+                    .toList());
+    /** The reason that the import gives for every change. */
+    private static final String REASON = "imported from a FHIR bundle";
+
+    private final ConsortiumFiles files;
+    private final ConsortiumDocument document;
+    private final CanaryBundle bundle;
+    private final CanaryRegistry canaries;
+
+    public LeakCheck(ConsortiumFiles files, ConsortiumDocument document) throws IOException {
+        this.files = files;
+        this.document = document;
+        this.bundle = CanaryBundle.of("patient-1");
+        this.canaries = new CanaryRegistry(document);
+        canaries.add(bundle);
+        canaries.add(List.of(REASON));
+    }
+
+    /** Imports a patient, opens two cards (one with restricted parties), and sends invalid requests to each service. */
+    public void send(ConsortiumClients clients) throws Exception {
+        assertThat(PatientLoad.importBundle(clients, bundle.json())).isEmpty();
+        CanaryCards cards = new CanaryCards(clients, canaries, AUTHOR);
+        String card = cards.open(Parties.ALL);
+        cards.open(RESTRICTED_PARTIES);
+        cards.proposeInvalid(card);
+        LocalTokens issuer = LocalTokens.of(files);
+        clients.addresses()
+                .services()
+                .forEach((organization, address) -> new InvalidRequests(
+                                canaries, issuer.token(organization, canaries.create(), LocalScopes.ALL))
+                        .sendAll(clients.vertx(), address, card));
+    }
+
+    /** Checks all responses, streams and metrics, as well as the topics and the ledger. */
+    public void checkResponses(ConsortiumClients clients, ConsortiumProcesses programs) throws Exception {
+        eventually(() -> new ReadRights(document, bundle).assertResponses(clients));
+        CommittedChanges committedChanges = CommittedChanges.of(clients);
+        LocalTokens issuer = LocalTokens.of(files);
+        List<TestCaller> watchers = TestCaller.forNotification(issuer, document);
+        try (AccessMatrixRunner matrixRunner = new AccessMatrixRunner(clients.vertx(), canaries)) {
+            for (RunningProcess program : programs.of(ProgramKind.SERVICE)) {
+                List<TestCaller> callers = TestCaller.forService(program.organization(), issuer, document);
+                new RouteMatrix(program.organization(), program.api(), canaries, committedChanges, callers)
+                        .check(table(program, program.api().getPort()), matrixRunner);
+            }
+            OpenEndpoints open = new OpenEndpoints(watchers);
+            RunningProcess notification = programs.of(ProgramKind.NOTIFICATION).get(0);
+            open.checkNotification(table(notification, notification.api().getPort()), matrixRunner);
+            for (ProgramKind kind : ProgramKind.values()) {
+                for (RunningProcess program : programs.of(kind)) {
+                    open.checkManagement(managementRoutes(program), matrixRunner);
+                }
+            }
+            assertThat(matrixRunner.caseCount()).isGreaterThan(1_000);
+        }
+        new StreamLeakCheck(clients, canaries, committedChanges).check(watchers);
+        CanaryScanner any = canaries.scanner();
+        CanaryScanner ids = new CanaryScanner(committedChanges.cards().keySet());
+        assertThat(PublicData.inTopics(any, clients.addresses().kafka())).isEmpty();
+        assertThat(PublicData.onLedger(any, clients.ledger())).isEmpty();
+        assertThat(PublicData.inTopics(ids, clients.addresses().kafka())).isNotEmpty();
+        assertThat(PublicData.onLedger(ids, clients.ledger())).isNotEmpty();
+    }
+
+    private static RouteTable table(RunningProcess program, int port) throws IOException {
+        return RouteTable.fromLog(program.process().process().log()).stream()
+                .filter(table -> table.port() == port)
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(program + " does not say which routes it has"));
+    }
+
+    private static RouteTable managementRoutes(RunningProcess program) throws IOException {
+        return RouteTable.fromLog(program.process().process().log()).stream()
+                .filter(table -> table.port() != program.api().getPort())
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(program + " does not say what it tells its operator"));
+    }
+
+    /** Checks all files: those of each organization, the logs, and the broker's and the ledger's data. */
+    public void checkFiles() throws IOException {
+        new ReadRights(document, bundle).assertFiles(files);
+        for (Organization organization : document.organizations()) {
+            assertThat(canaries.forbiddenTo(organization.id()).findInFiles(files.organization(organization.id())))
+                    .as("texts that %s may not read, in its files", organization.id())
+                    .isEmpty();
+        }
+        CanaryScanner any = canaries.scanner();
+        Path logs = files.log().getParent();
+        try (Stream<Path> all = Files.list(logs)) {
+            assertThat(all.filter(log -> log.toString().endsWith(".log")))
+                    .hasSizeGreaterThan(document.organizations().size());
+        }
+        for (Path shared : List.of(logs, files.kafka(), files.ledger())) {
+            assertThat(any.findInFiles(shared))
+                    .as("files with canaries in %s", shared)
+                    .isEmpty();
+        }
+    }
+}

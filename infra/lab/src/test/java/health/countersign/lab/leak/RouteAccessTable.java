@@ -1,0 +1,69 @@
+package health.countersign.lab.leak;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Reads {@code route-access.txt}, the matrix of token and route for all services. */
+final class RouteAccessTable {
+
+    /** A service with an HTTP API. */
+    enum Service {
+        ORGANIZATION,
+        NOTIFICATION,
+        GATEWAY
+    }
+
+    /** A column of the matrix. The file describes each. */
+    enum Token {
+        ANYBODY,
+        UNSCOPED,
+        READ,
+        WRITE,
+        ERASE,
+        WEBHOOKS,
+        PATIENT,
+        PEER
+    }
+
+    /** A route and the tokens that the file lists for it. */
+    record Row(Service service, String method, String path, Set<Token> listed) {
+        String route() {
+            return method + " " + path;
+        }
+
+        boolean admits(Token token) {
+            return listed.contains(token)
+                    || listed.contains(Token.ANYBODY)
+                    || (token == Token.WEBHOOKS && listed.contains(Token.READ));
+        }
+    }
+
+    private RouteAccessTable() {}
+
+    static List<Row> rows() throws IOException {
+        try (InputStream file = RouteAccessTable.class.getResourceAsStream("route-access.txt")) {
+            return new String(file.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .map(line -> row(List.of(line.split(" +", -1))))
+                    .toList();
+        }
+    }
+
+    private static Row row(List<String> columns) {
+        return new Row(
+                Service.valueOf(columns.get(0).toUpperCase(Locale.ROOT)),
+                columns.get(1),
+                columns.get(2),
+                columns.stream()
+                        .skip(3)
+                        .map(token -> Token.valueOf(token.toUpperCase(Locale.ROOT)))
+                        .collect(Collectors.toSet()));
+    }
+}

@@ -1,0 +1,154 @@
+package health.countersign.lab.leak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import health.countersign.consortium.keys.Agreement;
+import health.countersign.consortium.keys.ConsortiumFounding;
+import health.countersign.domain.OrganizationId;
+import health.countersign.fhirapi.FhirApi;
+import health.countersign.fhirapi.FhirSettings;
+import health.countersign.gateway.http.MessagesApi;
+import health.countersign.gateway.x12.ClaimsApi;
+import health.countersign.lab.leak.RouteAccessTable.Row;
+import health.countersign.lab.leak.RouteAccessTable.Service;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.notification.NotificationVerticle;
+import health.countersign.platform.http.ApiDocument;
+import health.countersign.platform.http.ApiRoutes;
+import health.countersign.platform.settings.Settings;
+import health.countersign.restapi.MemberApi;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.client.WebClient;
+import io.vertx.junit5.VertxExtension;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Fails if a service has a route, or FHIR declares an interaction, that has no row in {@code route-access.txt}. */
+@ExtendWith(VertxExtension.class)
+class RouteAccessTableTest {
+    private static final Map<String, String> INTERACTIONS = Map.of(
+            "read", "GET /fhir/:type/:id",
+            "vread", "GET /fhir/:type/:id/_history/:version",
+            "history-instance", "GET /fhir/:type/:id/_history",
+            "search-type", "GET /fhir/:type",
+            "create", "POST /fhir/:type",
+            "update", "PUT /fhir/:type/:id",
+            "patch", "PATCH /fhir/:type/:id",
+            "batch", "POST /fhir",
+            "transaction", "POST /fhir");
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void organizationHasOneRowForEachRouteOfItsOpenApiDocumentAndItsFhirApi(Vertx vertx) throws Exception {
+        Set<String> routes = new TreeSet<>(ApiRoutes.documented(MemberApi.document()));
+        // An operation is mounted twice, because some clients escape the dollar sign.
+        ApiRoutes.mounted(fhirRouter(vertx)).forEach(route -> routes.add(route.replace("%24", "$")));
+
+        assertThat(routes(Service.ORGANIZATION)).containsExactlyInAnyOrderElementsOf(routes);
+    }
+
+    @Test
+    void notificationServiceHasOneRowForEachRouteOfItsOpenApiDocument() throws IOException {
+        assertThat(routes(Service.NOTIFICATION))
+                .containsExactlyInAnyOrderElementsOf(
+                        ApiRoutes.documented(ApiDocument.load(NotificationVerticle.class)));
+    }
+
+    @Test
+    void gatewayHasOneRowForEachRouteOfItsRouter(Vertx vertx) throws IOException {
+        Router router = Router.router(vertx);
+        new MessagesApi(null, null, null, null).mount(router);
+        new ClaimsApi(null).mount(router);
+
+        assertThat(routes(Service.GATEWAY)).containsExactlyInAnyOrderElementsOf(ApiRoutes.mounted(router));
+    }
+
+    @Test
+    void everyInteractionAndOperationOfTheCapabilityStatementHasARow(Vertx vertx) throws Exception {
+        JsonNode rest = capabilityStatement(vertx).at("/rest/0");
+        List<String> routes = routes(Service.ORGANIZATION);
+
+        assertThat(values(rest, "interaction", "code"))
+                .isNotEmpty()
+                .allSatisfy(
+                        code -> assertThat(routes).as("interaction %s", code).contains(INTERACTIONS.get(code)));
+        assertThat(values(rest, "operation", "name"))
+                .isNotEmpty()
+                .allSatisfy(name ->
+                        assertThat(routes).as("operation $%s", name).anyMatch(route -> route.endsWith("/$" + name)));
+    }
+
+    private static List<String> values(JsonNode rest, String list, String field) {
+        return rest.findValues(list).stream()
+                .flatMap(JsonNode::valueStream)
+                .map(item -> item.path(field).asText())
+                .distinct()
+                .toList();
+    }
+
+    private JsonNode capabilityStatement(Vertx vertx) throws Exception {
+        HttpServer server = vertx.createHttpServer()
+                .requestHandler(fhirRouter(vertx))
+                .listen(0, "127.0.0.1")
+                .await();
+        WebClient client = WebClient.create(vertx);
+        try {
+            return new ObjectMapper()
+                    .readTree(client.get(server.actualPort(), "127.0.0.1", "/fhir/metadata")
+                            .send()
+                            .await()
+                            .bodyAsString());
+        } finally {
+            client.close();
+            server.close().await();
+        }
+    }
+
+    /** Mounting only registers handlers, so the API needs no collaborators. */
+    private Router fhirRouter(Vertx vertx) throws Exception {
+        OrganizationId id = new OrganizationId("hospital-a");
+        ConsortiumFounding founding = new ConsortiumFounding(directory, Ed25519.preferred());
+        var consortium = founding.found(Agreement.localExample()).consortium();
+        LocalMember self = new LocalMember(id, founding.keys(id).ring(), consortium, Ed25519.preferred());
+        MemberApi member = new MemberApi(
+                self,
+                null,
+                new MemberApi.SubmissionPipeline(null, null),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
+        FhirApi fhir = new FhirApi(member, Settings.of(FhirSettings.class, Map.of()));
+        Router router = Router.router(vertx);
+        fhir.mountOpen(router, Optional.empty());
+        fhir.mount(router);
+        return router;
+    }
+
+    private static List<String> routes(Service service) throws IOException {
+        return RouteAccessTable.rows().stream()
+                .filter(row -> row.service() == service)
+                .map(Row::route)
+                .toList();
+    }
+}

@@ -1,0 +1,49 @@
+package health.countersign.lab.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class LoadResultTest {
+    @Test
+    void reportsSignatureShareOnlyForEmbeddedConsortium() {
+        assertThat(lines(new ResourceCounters.Counts(10, 10, 9_000)))
+                .anyMatch(line -> line.startsWith("signatures alone"));
+        assertThat(lines(new ResourceCounters.Counts(10, 0, 0))).noneMatch(line -> line.startsWith("signatures alone"));
+    }
+
+    @Test
+    void eachOrganizationHasItsShareOfTheProcessorTime() {
+        assertThat(lines(new ResourceCounters.Counts(10, 10, 900)))
+                .anyMatch(line -> line.matches(
+                        "each organization +2[.,]00 ms .* \\(100 ms in total, shared by 50 organizations\\)"))
+                .anyMatch(line -> line.matches("event log +900 bytes .*"));
+    }
+
+    @Test
+    void refusalsDoNotCountAsGrowingQueue() {
+        Measurements measured = new Measurements(1, 1);
+
+        measured.countRefusal();
+
+        assertThat(lines(measured, new ResourceCounters.Counts(10, 10, 9_000)))
+                .anyMatch(line -> line.startsWith("refused"))
+                .anyMatch(line -> line.matches("queue +held, .*"));
+    }
+
+    private static Iterable<String> lines(ResourceCounters.Counts activity) {
+        return lines(new Measurements(1, 1), activity);
+    }
+
+    private static Iterable<String> lines(Measurements measured, ResourceCounters.Counts activity) {
+        return new LoadResult(
+                        measured,
+                        Map.of("java 1", 0.1),
+                        new SignatureCost(2),
+                        activity,
+                        new LedgerBytes.LedgerUsage(1, 1),
+                        50)
+                .lines();
+    }
+}

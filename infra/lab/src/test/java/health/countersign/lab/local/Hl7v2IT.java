@@ -1,0 +1,188 @@
+package health.countersign.lab.local;
+
+import static health.countersign.processes.Eventually.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.app.consortium.ConsortiumFiles;
+import health.countersign.app.consortium.LocalTokens;
+import health.countersign.consortium.keys.Agreement;
+import health.countersign.domain.OrganizationId;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.hl7v2.wire.MllpFrameDecoder;
+import health.countersign.lab.ConsortiumFixtures;
+import health.countersign.lab.leak.RouteAccessCheck;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetSocket;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that HL7 v2 messages accepted by one hospital's gateway reach another hospital and its legacy ward system. */
+class Hl7v2IT {
+    private static final OrganizationId SENDER = new OrganizationId("hospital-a");
+    private static final OrganizationId OTHER = new OrganizationId("hospital-b");
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
+    private static final String ORDER = "OBR|1|P1|F1|24323-8^Panel^LN|||20261222073000";
+    private static final List<String> WARD_MESSAGES = new CopyOnWriteArrayList<>();
+
+    private static Vertx vertx;
+    private static LocalConsortium consortium;
+    private static Gateways gateways;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        vertx = Vertx.vertx();
+        int ward = vertx.createNetServer()
+                .connectHandler(Hl7v2IT::acknowledge)
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+        ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
+        consortium = ConsortiumFixtures.startLocal(files, Agreement.localExample().withLanes(1));
+        Path feed = Files.writeString(
+                directory.resolve("feed.yaml"),
+                "feeds: {ward: {host: 127.0.0.1, port: %d, events: '%s', audience: countersign}}"
+                        .formatted(ward, consortium.addresses().notification()));
+        gateways = new Gateways(files, false, Optional.of(feed));
+        gateways.start(List.of(SENDER.value(), OTHER.value()));
+    }
+
+    private static void acknowledge(NetSocket socket) {
+        MllpFrameDecoder frames = new MllpFrameDecoder(1_000_000);
+        socket.handler(bytes -> frames.read(bytes).forEach(frame -> {
+            String message = frame.content().toString(UTF_8);
+            WARD_MESSAGES.add(message);
+            socket.write(MllpFrameDecoder.encode(
+                    Buffer.buffer("MSH|^~\\&|||||||ACK|1|P|2.5.1\rMSA|AA|" + message.split("\\|", -1)[9])));
+        }));
+    }
+
+    @AfterAll
+    static void stop() {
+        if (gateways != null) {
+            gateways.close();
+        }
+        if (consortium != null) {
+            consortium.close();
+        }
+        vertx.close().await();
+    }
+
+    @Test
+    void everyRouteOfEveryServiceAdmitsOnlyTheTokensOfItsRow() throws Exception {
+        new RouteAccessCheck(consortium.files(), SENDER, OTHER, gateways.api(SENDER)).run();
+    }
+
+    @Test
+    void aCorrectedResultIsOneEntryAtAnotherHospitalAndReachesItsWard() throws Exception {
+        send("R1", "ORU^R01", "1", ORDER, "OBX|1|NM|2823-3^Potassium^LN||6.90|mmol/L|||||F");
+        send("R2", "ORU^R01", "1", ORDER, "OBX|1|NM|2823-3^Potassium^LN||4.90|mmol/L|||||C");
+
+        eventually(() -> assertThat(resources("1", "Observation"))
+                .singleElement()
+                .satisfies(result -> {
+                    assertThat(result.path("status").asText()).isEqualTo("corrected");
+                    assertThat(result.at("/valueQuantity/value").decimalValue()).isEqualTo(new BigDecimal("4.90"));
+                }));
+        eventually(() -> assertThat(WARD_MESSAGES)
+                .anyMatch(message ->
+                        message.matches("(?s).*\\|hospital-a\\|.*ORU.*PID\\|1\\|\\|1\\^.*\\|4\\.90\\|mmol/L\\|+C.*")));
+        for (URI api : List.of(consortium.addresses().services().get(SENDER), gateways.api(SENDER))) {
+            eventually(() -> assertThat(get(api, SENDER, "/v1/trace/R2")
+                            .at("/changes/0/state")
+                            .asText())
+                    .isEqualTo("committed"));
+        }
+        assertThat(get(gateways.api(SENDER), SENDER, "/v1/messages?state=queued,waiting,delivered")
+                        .findValuesAsText("format"))
+                .containsOnly("hl7v2");
+    }
+
+    @Test
+    void matchesVisitsOrdersAppointmentsAndLettersByIdentifier() throws Exception {
+        String visit = "PV1|1|I" + "|".repeat(17) + "V7";
+        String letter = "TXA|1|DS" + "|".repeat(10) + "D1|||||";
+        send("V1", "ADT^A01", "2", visit, "NK1|1|Weber^Max|SPO", "DG1|1||J18.9^Pneumonia^I10", "AL1|1|DA|^Penicillin");
+        send("V2", "ORM^O01", "2", visit, "ORC|NW|P1", ORDER);
+        send("V3", "ORM^O01", "2", "ORC|CA||F1");
+        send("V4", "SIU^S12", "2", "SCH|A1|B1|||||||30|min|^^^202701041000");
+        send("V5", "SIU^S15", "2", "SCH||B1");
+        send("V6", "MDM^T02", "2", visit, letter + "IP", "OBX|1|TX|||Draft");
+        send("V7", "MDM^T02", "2", visit, letter + "AU", "OBX|1|TX|||Dear colleague");
+        send("V8", "ADT^A03", "2", visit, "DG1|1||J18.9^Pneumonia^I10");
+
+        eventually(() -> assertThat(all("2", "Encounter", "status")).containsExactly("finished"));
+        assertThat(all("2", "ServiceRequest", "status")).containsExactly("revoked");
+        assertThat(all("2", "Appointment", "status")).containsExactly("cancelled");
+        assertThat(all("2", "DocumentReference", "docStatus")).containsExactly("final");
+        assertThat(resources("2", "Condition")).hasSize(1);
+        eventually(
+                () -> assertThat(String.join("", WARD_MESSAGES)).containsSubsequence("ADT^A01", "MDM^T02", "ADT^A03"));
+    }
+
+    @Test
+    void mergedPatientsAreReadAsOneUntilTheyAreUnlinked() throws Exception {
+        send("M1", "ORU^R01", "4", ORDER, "OBX|1|NM|K||4||||||F");
+        send("M2", "ADT^A40", "3", "MRG|4^^^&2.999.1&ISO^MR");
+
+        eventually(() -> assertThat(resources("3", "Observation")).hasSize(1));
+        assertThat(resources("3", "Patient")).hasSize(2);
+
+        send("M3", "ADT^A37", "3", "PID|2||4^^^&2.999.1&ISO^MR");
+
+        eventually(() -> assertThat(resources("3", "Observation")).isEmpty());
+    }
+
+    private static void send(String control, String type, String patient, String... segments) throws IOException {
+        String message =
+                "MSH|^~\\&|LAB|A|||20261222083000||%s|%s|P|2.5.1\rPID|1||%s^^^&2.999.1&ISO^MR||Weber^Ann||19800203\r%s"
+                        .formatted(type, control, patient, String.join("\r", segments));
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), gateways.mllpPort(SENDER))) {
+            socket.setSoTimeout((int) TIMEOUT.toMillis());
+            socket.getOutputStream()
+                    .write(MllpFrameDecoder.encode(Buffer.buffer(message)).getBytes());
+            byte[] ack = new byte[4_096];
+            assertThat(new String(ack, 0, socket.getInputStream().read(ack), UTF_8))
+                    .contains("MSA|AA|" + control);
+        }
+    }
+
+    private static List<String> all(String identifier, String type, String field) throws Exception {
+        return resources(identifier, type).stream()
+                .map(resource -> resource.path(field).asText())
+                .toList();
+    }
+
+    /** Returns the patient's resources of a type, as the other hospital sees them. */
+    private static List<JsonNode> resources(String identifier, String type) throws Exception {
+        URI api = consortium.addresses().services().get(OTHER);
+        String patient = get(api, OTHER, "/fhir/Patient?identifier=" + identifier)
+                .at("/entry/0/resource/id")
+                .asText("nobody");
+        return get(api, OTHER, "/fhir/Patient/" + patient + "/$everything").findValues("resource").stream()
+                .filter(resource -> resource.path("resourceType").asText().equals(type))
+                .toList();
+    }
+
+    private static JsonNode get(URI api, OrganizationId organization, String path) throws Exception {
+        String token = LocalTokens.of(consortium.files()).token(organization, "test", Set.of("cards:read"));
+        return FhirServer.JSON.readTree(ConsortiumFixtures.send(ConsortiumFixtures.request(api.resolve(path), token))
+                .body());
+    }
+}

@@ -1,0 +1,45 @@
+package health.countersign.notification.ordering;
+
+import health.countersign.domain.BatchPosition;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.OrganizationId;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** A drafted batch that is collecting seals. */
+final class DraftedBatch {
+    private final BatchPosition position;
+    private final Epoch epoch;
+    private final Set<OrganizationId> signers = new TreeSet<>();
+    private List<ChangeId> changes;
+
+    DraftedBatch(BatchPosition position, Epoch epoch, List<ChangeId> changes) {
+        this.position = position;
+        this.epoch = epoch;
+        this.changes = changes;
+    }
+
+    BatchPosition position() {
+        return position;
+    }
+
+    /** Returns the changes in the batch. Empty once their sealed notifications have been emitted. */
+    List<ChangeId> changes() {
+        return changes;
+    }
+
+    Set<OrganizationId> signers() {
+        return signers;
+    }
+
+    /** Returns whether the seals satisfy the policy of the consortium version that the batch names. */
+    boolean isSealed() {
+        return epoch.document().resolvedSealPolicy().satisfiedBy(signers);
+    }
+
+    void markNotified() {
+        changes = List.of();
+    }
+}

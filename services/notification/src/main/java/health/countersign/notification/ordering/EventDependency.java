@@ -1,0 +1,121 @@
+package health.countersign.notification.ordering;
+
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Digest;
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.ApprovalGiven;
+import health.countersign.domain.Event.ApprovalRefused;
+import health.countersign.domain.Event.BatchDrafted;
+import health.countersign.domain.Event.BatchSealed;
+import health.countersign.domain.Event.ChangeCommitted;
+import health.countersign.domain.Event.ProposalEndorsed;
+import health.countersign.domain.Event.ProposalExpired;
+import health.countersign.domain.Event.ProposalRejected;
+import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Rejection;
+import health.countersign.notification.event.VerifiedEvent;
+import health.countersign.platform.log.Topic;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** An event that must be delivered before another, identified by topic and key. */
+record EventDependency(Topic topic, Object key) {
+    /** Returns the dependency that this event satisfies for other events, if any. */
+    static Optional<EventDependency> satisfiedBy(VerifiedEvent verified) {
+        Event event = verified.event();
+        if (event instanceof ProposalSubmitted submitted) {
+            return Optional.of(
+                    new EventDependency(Topic.PROPOSALS, submitted.proposal().id()));
+        } else if (event instanceof ApprovalGiven given) {
+            return Optional.of(
+                    response(given.approval().change(), given.approval().organization()));
+        } else if (event instanceof ApprovalRefused refused) {
+            return Optional.of(
+                    response(refused.refusal().change(), refused.refusal().organization()));
+        } else if (event instanceof ProposalEndorsed endorsed) {
+            return Optional.of(
+                    new EventDependency(Topic.OUTCOMES, endorsed.subject().change()));
+        } else if (event instanceof BatchDrafted drafted) {
+            return Optional.of(
+                    new EventDependency(Topic.BATCHES, drafted.batch().message()));
+        } else if (event instanceof BatchSealed sealed) {
+            return Optional.of(
+                    new EventDependency(Topic.SEALS, sealed.seal().batch().seq()));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the dependencies of an event that have not been emitted yet. A response needs its proposal, a decision
+     * the responses that it names, and a draft the proposals in it. A seal needs its draft and the decisions on the
+     * draft's changes, and a commit needs its seals.
+     */
+    static List<EventDependency> of(VerifiedEvent verified, ChangeStateCache state) {
+        Event event = verified.event();
+        if (event instanceof ApprovalGiven given) {
+            return proposals(List.of(given.approval().change()), state);
+        } else if (event instanceof ApprovalRefused refused) {
+            return proposals(List.of(refused.refusal().change()), state);
+        } else if (event instanceof BatchDrafted) {
+            return proposals(verified.batched(), state);
+        } else if (event instanceof BatchSealed sealed) {
+            return ofSeal(sealed.seal().batch().message(), state);
+        } else if (event instanceof ProposalEndorsed endorsed) {
+            return responses(endorsed.subject().change(), endorsed.approving(), state);
+        } else if (event instanceof ProposalRejected rejected) {
+            return rejected.rejection() instanceof Rejection.Refused refused
+                    ? responses(rejected.subject().change(), refused.refusing(), state)
+                    : proposals(List.of(rejected.subject().change()), state);
+        } else if (event instanceof ProposalExpired expired) {
+            return proposals(List.of(expired.subject().change()), state);
+        } else if (event instanceof ChangeCommitted committed) {
+            ChangeId change = committed.subject().change();
+            return state.lifecycle(change).map(ChangeLifecycle::isSealed).orElse(true)
+                    ? proposals(List.of(change), state)
+                    : List.of(new EventDependency(
+                            Topic.SEALS, committed.position().seq()));
+        }
+        return List.of();
+    }
+
+    private static List<EventDependency> proposals(List<ChangeId> changes, ChangeStateCache state) {
+        return changes.stream()
+                .filter(change -> state.lifecycle(change).isEmpty())
+                .map(change -> new EventDependency(Topic.PROPOSALS, change))
+                .toList();
+    }
+
+    private static List<EventDependency> responses(
+            ChangeId change, Collection<OrganizationId> organizations, ChangeStateCache state) {
+        return state.lifecycle(change)
+                .map(life -> organizations.stream()
+                        .filter(organization -> !life.isAnsweredBy(organization))
+                        .map(organization -> response(change, organization))
+                        .toList())
+                .orElseGet(() -> proposals(List.of(change), state));
+    }
+
+    private static EventDependency response(ChangeId change, OrganizationId organization) {
+        return new EventDependency(Topic.ANSWERS, List.of(change, organization));
+    }
+
+    /**
+     * Returns the dependencies of a seal. They include the proposals, because a draft that the subscriber has already
+     * received may have been applied before them.
+     */
+    private static List<EventDependency> ofSeal(Digest message, ChangeStateCache state) {
+        Optional<DraftedBatch> batch = state.batch(message);
+        if (batch.isEmpty()) {
+            return List.of(new EventDependency(Topic.BATCHES, message));
+        }
+        List<ChangeId> changes = batch.get().changes();
+        Stream<EventDependency> decisions = changes.stream()
+                .filter(change ->
+                        !state.lifecycle(change).map(ChangeLifecycle::isDecided).orElse(true))
+                .map(change -> new EventDependency(Topic.OUTCOMES, change));
+        return Stream.concat(proposals(changes, state).stream(), decisions).toList();
+    }
+}

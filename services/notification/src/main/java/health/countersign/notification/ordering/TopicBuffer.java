@@ -1,0 +1,134 @@
+package health.countersign.notification.ordering;
+
+import health.countersign.notification.event.EventPosition;
+import health.countersign.notification.event.LifecycleTopics;
+import health.countersign.notification.event.VerifiedEvent;
+import health.countersign.platform.log.Topic;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Buffers the events of one topic and lane that were read but not yet emitted, and tracks how far the topic has been
+ * read.
+ */
+final class TopicBuffer {
+    /** The number of events read ahead while no dependency is being searched for. */
+    private static final int DEFAULT_READ_AHEAD = 200;
+
+    /** The maximum number of events read ahead in search of a dependency. */
+    static final int MAX_READ_AHEAD = 2_000;
+
+    private final Deque<VerifiedEvent> events = new ArrayDeque<>();
+    private final Map<EventDependency, Integer> satisfied = new HashMap<>();
+
+    /**
+     * Offsets indexed by lifecycle topic. For events before them, every dependency in this topic has been read or does
+     * not exist.
+     */
+    private final long[] settled = new long[LifecycleTopics.TOPICS.size()];
+
+    private long next;
+    private Instant readUntil = Instant.EPOCH;
+
+    /**
+     * Creates an empty buffer.
+     *
+     * @param from the offset of the first record that will be read
+     */
+    TopicBuffer(long from) {
+        this.next = from;
+    }
+
+    /** Buffers the events of the next records. {@code after} is the offset after those records. */
+    void add(List<VerifiedEvent> more, long after) {
+        for (VerifiedEvent event : more) {
+            events.add(event);
+            EventDependency.satisfiedBy(event).ifPresent(dependency -> satisfied.merge(dependency, 1, Integer::sum));
+            readUntil = event.time();
+        }
+        next = after;
+    }
+
+    Optional<VerifiedEvent> head() {
+        return Optional.ofNullable(events.peek());
+    }
+
+    VerifiedEvent take() {
+        return unindex(events.remove());
+    }
+
+    /** Drops the events from the given offset on, after a log truncation. The log will reuse those offsets. */
+    void truncate(long from) {
+        while (!events.isEmpty() && events.getLast().position().offset() >= from) {
+            unindex(events.removeLast());
+        }
+        next = Math.min(next, from);
+    }
+
+    private VerifiedEvent unindex(VerifiedEvent event) {
+        EventDependency.satisfiedBy(event)
+                .ifPresent(dependency -> satisfied.compute(dependency, (key, count) -> count == 1 ? null : count - 1));
+        return event;
+    }
+
+    boolean satisfies(EventDependency dependency) {
+        return satisfied.containsKey(dependency);
+    }
+
+    /** Returns the offset after the last record read. */
+    long next() {
+        return next;
+    }
+
+    /** Returns the offset of the first record that has not been emitted. */
+    long frontier() {
+        return head().map(event -> event.position().offset()).orElse(next);
+    }
+
+    /** Returns the time before which all appended records have been read. */
+    Instant readUntil() {
+        return readUntil;
+    }
+
+    void readUntil(Instant time) {
+        readUntil = time.isAfter(readUntil) ? time : readUntil;
+    }
+
+    boolean endsBefore(Instant time) {
+        return events.getLast().time().isBefore(time);
+    }
+
+    boolean needsMore() {
+        return events.size() < DEFAULT_READ_AHEAD;
+    }
+
+    boolean isFull() {
+        return events.size() >= MAX_READ_AHEAD;
+    }
+
+    /**
+     * Returns whether all records have been read that this topic held when the event at the given position was read.
+     */
+    boolean isSettledFor(EventPosition position) {
+        return position.offset() < settled[LifecycleTopics.index(position.topic())];
+    }
+
+    /**
+     * Declares that all records have been read that this topic held when the lifecycle topics had been read up to the
+     * given offsets.
+     */
+    void settle(long[] read) {
+        Arrays.setAll(settled, topic -> Math.max(settled[topic], read[topic]));
+    }
+
+    /** Lowers the settled offset of a truncated topic, because new events will reuse its offsets from there on. */
+    void unsettle(Topic topic, long from) {
+        settled[LifecycleTopics.index(topic)] = Math.min(settled[LifecycleTopics.index(topic)], from);
+    }
+}
