@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>health.countersign</groupId>
-      <artifactId>countersign-rest-api</artifactId>
+      <artifactId>countersign-member</artifactId>
     </dependency>
     <dependency>
       <groupId>health.countersign</groupId>

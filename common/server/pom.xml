@@ -21,6 +21,10 @@
   <dependencies>
     <dependency>
       <groupId>health.countersign</groupId>
+      <artifactId>countersign-rest-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
       <artifactId>countersign-fhir-api</artifactId>
     </dependency>
     <!-- JavaScript libraries of the record page -->

@@ -2,11 +2,11 @@ package health.countersign.fhirapi;
 
 import health.countersign.fhirapi.BinaryLookup.Binary;
 import health.countersign.fhirapi.response.FhirResponse;
+import health.countersign.member.api.InlineAttachmentWriter;
+import health.countersign.member.api.StreamedResponse;
 import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.ApiResponse;
-import health.countersign.restapi.InlineAttachmentWriter;
-import health.countersign.restapi.StreamedResponse;
 import health.countersign.store.content.Attachment;
 import health.countersign.store.content.Attachment.AttachmentField;
 import io.vertx.core.Future;

@@ -6,14 +6,14 @@ import health.countersign.fhirapi.response.FhirResponse;
 import health.countersign.fhirapi.search.PageRequest;
 import health.countersign.fhirapi.write.ChangeOutcomes;
 import health.countersign.fhirapi.write.FhirWriter;
+import health.countersign.member.api.ApiContext;
+import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.ApiResponse;
+import health.countersign.platform.http.CorsHandler;
 import health.countersign.platform.http.HttpApi;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.restapi.AccessAuditor;
-import health.countersign.restapi.CorsHandler;
-import health.countersign.restapi.MemberApi;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
@@ -26,12 +26,11 @@ import java.util.Optional;
 /** The FHIR R4 endpoints under {@code /fhir}. */
 public final class FhirApi {
     private final BaseProfileValidation validation = new BaseProfileValidation();
-    private final MemberApi member;
+    private final ApiContext member;
     private final FhirSettings settings;
     private final FhirRequestParser requests;
 
-    /** @param member the REST API whose dependencies these endpoints share */
-    public FhirApi(MemberApi member, FhirSettings settings) {
+    public FhirApi(ApiContext member, FhirSettings settings) {
         this.member = member;
         this.settings = settings;
         this.requests = new FhirRequestParser(

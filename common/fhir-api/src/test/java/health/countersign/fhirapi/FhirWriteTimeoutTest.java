@@ -8,7 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
+import health.countersign.member.api.ApiContext;
+import health.countersign.member.api.Scopes;
+import health.countersign.member.api.SubmissionPipeline;
 import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.citation.ClaimCitations;
 import health.countersign.member.runtime.ChangeWaiters;
@@ -27,10 +31,6 @@ import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.settings.Settings;
-import health.countersign.restapi.AccessAuditor;
-import health.countersign.restapi.MemberApi;
-import health.countersign.restapi.MemberApi.SubmissionPipeline;
-import health.countersign.restapi.Scopes;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -116,17 +116,13 @@ class FhirWriteTimeoutTest {
         SubmissionPipeline pipeline =
                 new SubmissionPipeline(ClaimCitations.of(vertx, node.self(), store, Optional.empty(), ""), submitter);
         return new FhirApi(
-                new MemberApi(
+                new ApiContext(
                         node.self(),
                         store,
                         pipeline,
-                        null,
                         waiters,
-                        null,
                         this::now,
                         new ProposalReport(node.self(), new FindingCatalog(Map.of())),
-                        null,
-                        null,
                         new AttachmentFiles(vertx, store, Optional.empty(), this::now),
                         new AccessAuditor(store, this::now)),
                 Settings.of(FhirSettings.class, Map.of()));

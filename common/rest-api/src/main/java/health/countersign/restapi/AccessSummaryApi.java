@@ -2,6 +2,9 @@ package health.countersign.restapi;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.api.RequestParameters;
+import health.countersign.member.api.Scopes;
+import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.audit.RedactedAccessLog;
 import health.countersign.member.audit.RemoteAuditLogClient;
 import health.countersign.member.identity.LocalMember;

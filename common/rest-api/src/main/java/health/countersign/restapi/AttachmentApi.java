@@ -2,6 +2,8 @@ package health.countersign.restapi;
 
 import health.countersign.domain.Digest;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.api.RequestParameters;
+import health.countersign.member.api.Scopes;
 import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.card.AttachmentAccess;
 import health.countersign.member.identity.LocalMember;

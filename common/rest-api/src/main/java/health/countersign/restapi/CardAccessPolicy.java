@@ -2,6 +2,7 @@ package health.countersign.restapi;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.api.Scopes;
 import health.countersign.member.view.CardReport;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirAccess;

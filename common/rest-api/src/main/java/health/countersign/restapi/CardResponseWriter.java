@@ -1,6 +1,7 @@
 package health.countersign.restapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.member.api.InlineAttachmentWriter;
 import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;

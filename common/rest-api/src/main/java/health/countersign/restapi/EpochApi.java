@@ -9,6 +9,7 @@ import health.countersign.domain.Seal;
 import health.countersign.domain.Signature;
 import health.countersign.domain.StrictObjectReader;
 import health.countersign.member.amendment.AmendmentHandler;
+import health.countersign.member.api.Scopes;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.http.BearerAuthHandler;

@@ -3,7 +3,10 @@ package health.countersign.restapi;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.ledger.Ledger;
 import health.countersign.member.amendment.AmendmentHandler;
+import health.countersign.member.api.ApiContext;
+import health.countersign.member.api.SubmissionPipeline;
 import health.countersign.member.attachment.AttachmentFiles;
+import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.audit.RemoteAuditLogClient;
 import health.countersign.member.citation.ClaimCitations;
 import health.countersign.member.emergency.PatientQueryClient;
@@ -21,24 +24,9 @@ import health.countersign.platform.http.ApiPage;
 import io.vertx.ext.web.Router;
 import java.time.InstantSource;
 
-/** Mounts all endpoints of an organization's service, and holds their dependencies. */
-public record MemberApi(
-        LocalMember self,
-        StoreExecutor store,
-        SubmissionPipeline pipeline,
-        RemoteClients remote,
-        ChangeWaiters waiters,
-        Ledger ledger,
-        InstantSource clock,
-        ProposalReport reports,
-        AmendmentHandler amendments,
-        CertificateExpiry certificates,
-        AttachmentFiles files,
-        AccessAuditor auditor) {
+/** Mounts the REST endpoints of an organization's service. */
+public record MemberApi(ApiContext context, RemoteClients remote, Ledger ledger, AmendmentHandler amendments, CertificateExpiry certificates) {
     private static final ApiPage PAGE = new ApiPage(document());
-
-    /** The components that process submissions. */
-    public record SubmissionPipeline(ClaimCitations citations, Submitter submitter) {}
 
     /** The clients for the services of other organizations. */
     public record RemoteClients(
@@ -63,9 +51,16 @@ public record MemberApi(
 
     /** Mounts the endpoints for callers whose token has already been verified. */
     public void mount(Router router) {
+        LocalMember self = context.self();
+        StoreExecutor store = context.store();
+        SubmissionPipeline pipeline = context.pipeline();
+        ChangeWaiters waiters = context.waiters();
+        InstantSource clock = context.clock();
+        ProposalReport reports = context.reports();
+        AccessAuditor auditor = context.auditor();
         new SubmitApi(self, store, pipeline, new Idempotency(store, clock), auditor).mount(router);
         new WithdrawalApi(self, store, pipeline.submitter(), waiters, clock, auditor).mount(router);
-        CardResponseWriter responses = new CardResponseWriter(store, files);
+        CardResponseWriter responses = new CardResponseWriter(store, context.files());
         new ReadApi(self, store, waiters, clock, reports, new CardReport(self, reports), responses, auditor)
                 .mount(router);
         new TraceApi(self, store, new ChangeTracer(self, reports), auditor).mount(router);
@@ -79,14 +74,14 @@ public record MemberApi(
         new EmergencyApi(self, store, pipeline.submitter(), clock, remote.emergencies(), auditor).mount(router);
         new PatientQueryApi(self, store, remote.patientQueries(), auditor, clock).mount(router);
         new PossibleDuplicatesApi(self, store, pipeline.submitter(), auditor).mount(router);
-        new AttachmentApi(self, store, files).mount(router);
+        new AttachmentApi(self, store, context.files()).mount(router);
     }
 
     private ProofApi proofApi() {
-        return new ProofApi(self, store, new LedgerPages(ledger), auditor);
+        return new ProofApi(context.self(), context.store(), new LedgerPages(ledger), context.auditor());
     }
 
     private AmendmentApi amendmentApi() {
-        return new AmendmentApi(self, store, amendments, certificates, clock, reports, auditor);
+        return new AmendmentApi(context.self(), context.store(), amendments, certificates, context.clock(), context.reports(), context.auditor());
     }
 }

@@ -2,6 +2,10 @@ package health.countersign.restapi;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.MalformedException;
+import health.countersign.member.api.RequestParameters;
+import health.countersign.member.api.Scopes;
+import health.countersign.member.api.SubmissionPipeline;
+import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.HandoverReader;
@@ -13,7 +17,6 @@ import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.JsonBody;
 import health.countersign.platform.http.PurposeOfUse;
-import health.countersign.restapi.MemberApi.SubmissionPipeline;
 import health.countersign.store.engine.Session;
 import health.countersign.store.proposal.Outbox.OutboxRecord;
 import health.countersign.store.proposal.ResubmissionTable;

@@ -1,10 +1,13 @@
 package health.countersign.restapi;
 
+import health.countersign.member.api.Scopes;
+import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.view.ChangeTracer;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.CorsHandler;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUse;
 import io.vertx.ext.web.Router;

@@ -1,6 +1,9 @@
 package health.countersign.restapi;
 
 import health.countersign.domain.ChangeId;
+import health.countersign.member.api.RequestParameters;
+import health.countersign.member.api.Scopes;
+import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeWaiters;
 import health.countersign.member.runtime.StoreExecutor;

@@ -9,8 +9,12 @@ import health.countersign.fhirapi.FhirSettings;
 import health.countersign.fhirapi.write.CardJoiner;
 import health.countersign.ledger.Ledger;
 import health.countersign.member.amendment.AmendmentHandler;
+import health.countersign.member.api.ApiContext;
+import health.countersign.member.api.Scopes;
+import health.countersign.member.api.SubmissionPipeline;
 import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.attachment.AttachmentHandler;
+import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.audit.RemoteAuditLogClient;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.citation.ClaimCitations;
@@ -54,10 +58,8 @@ import health.countersign.platform.log.LaneHandler;
 import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
-import health.countersign.restapi.AccessAuditor;
 import health.countersign.restapi.CertificateExpiry;
 import health.countersign.restapi.MemberApi;
-import health.countersign.restapi.Scopes;
 import health.countersign.rules.RuleSet;
 import health.countersign.server.page.RecordPage;
 import health.countersign.store.Database;
@@ -165,31 +167,34 @@ public final class Member {
                 new CardJoiner(self, store, submitter, new ConsentCopier(self, store, submitter, dependencies.clock()));
         this.retransmitter = new Retransmitter(vertx, self, store, log);
         this.endpoints = new MemberEndpoints(self.id(), self::epoch);
-        Optional<OutboundClient> peerClient =
-                outbound().map(context -> new OutboundClient(vertx, context, Scopes.ATTACHMENTS, 0));
-        this.attachments = new AttachmentHandler(self, memberContext, files, peerClient, reviewer, submitter);
-        this.api = api(new ProposalReport(self, new FindingCatalog(rules.catalog())));
-        this.fhir = new FhirApi(api, dependencies.fhir());
+        this.attachments = new AttachmentHandler(self, memberContext, files, attachmentClient(), reviewer, submitter);
+        ApiContext apiContext = apiContext(rules);
+        this.api = restApi(apiContext);
+        this.fhir = new FhirApi(apiContext, dependencies.fhir());
     }
 
-    private MemberApi api(ProposalReport reports) {
-        return new MemberApi(
+    private Optional<OutboundClient> attachmentClient() {
+        return outbound().map(context -> new OutboundClient(vertx, context, Scopes.ATTACHMENTS, 0));
+    }
+
+    private ApiContext apiContext(RuleSet rules) {
+        return new ApiContext(
                 self,
                 store,
-                new MemberApi.SubmissionPipeline(
-                        ClaimCitations.of(vertx, self, store, outbound(), Scopes.CITE), submitter),
-                new MemberApi.RemoteClients(
-                        new RemoteAuditLogClient(vertx, outbound(), Scopes.READS),
-                        new RemoteEmergencyAccessClient(vertx, outbound(), Scopes.EMERGENCY),
-                        new PatientQueryClient(vertx, outbound(), Scopes.EMERGENCY)),
+                new SubmissionPipeline(ClaimCitations.of(vertx, self, store, outbound(), Scopes.CITE), submitter),
                 waiters,
-                dependencies.ledger(),
                 dependencies.clock(),
-                reports,
-                amendments,
-                dependencies.certificates(),
+                new ProposalReport(self, new FindingCatalog(rules.catalog())),
                 files,
                 new AccessAuditor(store, dependencies.clock()));
+    }
+
+    private MemberApi restApi(ApiContext context) {
+        MemberApi.RemoteClients remote = new MemberApi.RemoteClients(
+                        new RemoteAuditLogClient(vertx, outbound(), Scopes.READS),
+                        new RemoteEmergencyAccessClient(vertx, outbound(), Scopes.EMERGENCY),
+                        new PatientQueryClient(vertx, outbound(), Scopes.EMERGENCY));
+        return new MemberApi(context, remote, dependencies.ledger(), amendments, dependencies.certificates());
     }
 
     /**

@@ -2,10 +2,11 @@ package health.countersign.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.member.api.ApiContext;
+import health.countersign.member.api.SubmissionPipeline;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ApiRoutes;
 import health.countersign.restapi.MemberApi;
-import health.countersign.restapi.MemberApi.SubmissionPipeline;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import io.vertx.junit5.VertxExtension;
@@ -27,18 +28,7 @@ class ApiDocumentTest {
     /** Returns an API with just enough dependencies to mount its routes. */
     static MemberApi api(LocalMember self) {
         SubmissionPipeline pipeline = new SubmissionPipeline(null, null);
-        return new MemberApi(
-                self,
-                null,
-                pipeline,
-                new MemberApi.RemoteClients(null, null, null),
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
+        ApiContext context = new ApiContext(self, null, pipeline, null, null, null, null, null);
+        return new MemberApi(context, new MemberApi.RemoteClients(null, null, null), null, null, null);
     }
 }

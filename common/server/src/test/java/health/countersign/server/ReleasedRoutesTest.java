@@ -33,7 +33,7 @@ class ReleasedRoutesTest {
         MemberApi api = ApiDocumentTest.api(hospital());
         api.mountOpen(router);
         api.mount(router);
-        FhirApi fhir = new FhirApi(api, Settings.of(FhirSettings.class, Map.of()));
+        FhirApi fhir = new FhirApi(api.context(), Settings.of(FhirSettings.class, Map.of()));
         fhir.mountOpen(router, Optional.empty());
         fhir.mount(router);
 

@@ -46,7 +46,7 @@ final class Rules {
             entry("store", "domain json fhir platform rules consortium"),
             entry("member", COMMON + " rules consortium store"),
             entry("restapi", MEMBER),
-            entry("fhirapi", MEMBER + " hapi restapi"),
+            entry("fhirapi", MEMBER + " hapi"),
             entry("server", MEMBER + " restapi fhirapi"),
             entry("medical", COMMON + " rules server"),
             entry("billing", COMMON + " rules server"),

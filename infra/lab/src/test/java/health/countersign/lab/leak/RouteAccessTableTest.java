@@ -14,6 +14,8 @@ import health.countersign.gateway.x12.ClaimsApi;
 import health.countersign.lab.leak.RouteAccessTable.Row;
 import health.countersign.lab.leak.RouteAccessTable.Service;
 import health.countersign.ledger.Ed25519;
+import health.countersign.member.api.ApiContext;
+import health.countersign.member.api.SubmissionPipeline;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.notification.NotificationVerticle;
 import health.countersign.platform.http.ApiDocument;
@@ -125,19 +127,7 @@ class RouteAccessTableTest {
         ConsortiumFounding founding = new ConsortiumFounding(directory, Ed25519.preferred());
         var consortium = founding.found(Agreement.localExample()).consortium();
         LocalMember self = new LocalMember(id, founding.keys(id).ring(), consortium, Ed25519.preferred());
-        MemberApi member = new MemberApi(
-                self,
-                null,
-                new MemberApi.SubmissionPipeline(null, null),
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
+        ApiContext member = new ApiContext(self, null, new SubmissionPipeline(null, null), null, null, null, null, null);
         FhirApi fhir = new FhirApi(member, Settings.of(FhirSettings.class, Map.of()));
         Router router = Router.router(vertx);
         fhir.mountOpen(router, Optional.empty());

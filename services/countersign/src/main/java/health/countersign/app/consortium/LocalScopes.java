@@ -1,10 +1,10 @@
 package health.countersign.app.consortium;
 
-import static health.countersign.restapi.Scopes.CITE;
-import static health.countersign.restapi.Scopes.ERASE;
-import static health.countersign.restapi.Scopes.READ;
-import static health.countersign.restapi.Scopes.READS;
-import static health.countersign.restapi.Scopes.WRITE;
+import static health.countersign.member.api.Scopes.CITE;
+import static health.countersign.member.api.Scopes.ERASE;
+import static health.countersign.member.api.Scopes.READ;
+import static health.countersign.member.api.Scopes.READS;
+import static health.countersign.member.api.Scopes.WRITE;
 
 import health.countersign.notification.webhook.SubscriptionsApi;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package health.countersign.restapi;
+package health.countersign.member.api;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -19,11 +19,11 @@ public final class RequestParameters {
     private static final int MAX_WAIT_SECONDS = 25;
     private static final int DEFAULT_LIMIT = 100;
     private static final int MAX_REASON_LENGTH = 200;
-    static final int MAX_LIMIT = 999;
+    public static final int MAX_LIMIT = 999;
 
     private RequestParameters() {}
 
-    static CardId card(RoutingContext context) {
+    public static CardId card(RoutingContext context) {
         return pathParameter(context, "card", CardId::new);
     }
 
@@ -32,7 +32,7 @@ public final class RequestParameters {
     }
 
     /** Parses a path parameter. A malformed value results in 404. */
-    static <T> T pathParameter(RoutingContext context, String name, Function<String, T> reader) {
+    public static <T> T pathParameter(RoutingContext context, String name, Function<String, T> reader) {
         try {
             return reader.apply(context.pathParam(name));
         } catch (IllegalArgumentException e) {
@@ -71,38 +71,38 @@ public final class RequestParameters {
     }
 
     /** Returns the sequence number of the last audit log entry that the caller has seen. */
-    static long afterNumber(RoutingContext context) {
+    public static long afterNumber(RoutingContext context) {
         return matching(context, "after", "the sequence number of an audit log entry", "\\d{1,18}")
                 .map(Long::valueOf)
                 .orElse(0L);
     }
 
     /** Returns the number of audit log entries that precede those that the caller has seen. */
-    static Optional<Long> earlier(RoutingContext context) {
+    public static Optional<Long> earlier(RoutingContext context) {
         return matching(context, "earlier", "a count of audit log entries", "\\d{1,18}")
                 .map(Long::valueOf);
     }
 
-    static Optional<CardId> after(RoutingContext context) {
+    public static Optional<CardId> after(RoutingContext context) {
         return parameter(context, "after", "a card id", CardId::new);
     }
 
-    static Optional<ChangeId> afterChange(RoutingContext context) {
+    public static Optional<ChangeId> afterChange(RoutingContext context) {
         return parameter(context, "after", "a change id", ChangeId::new);
     }
 
-    static Optional<String> afterTransaction(RoutingContext context) {
+    public static Optional<String> afterTransaction(RoutingContext context) {
         return matching(context, "after", "a transaction id", "[0-9a-f]{64}");
     }
 
-    static int limit(RoutingContext context) {
+    public static int limit(RoutingContext context) {
         return matching(context, "limit", "between 1 and 999", "[1-9]\\d{0,2}")
                 .map(Integer::valueOf)
                 .orElse(DEFAULT_LIMIT);
     }
 
     /** Returns the visit for which a claim needs a citation. Released versions do not send this parameter. */
-    static Optional<FhirReference> visit(RoutingContext context) {
+    public static Optional<FhirReference> visit(RoutingContext context) {
         Predicate<FhirReference> visit = reference ->
                 reference.isLocal() && reference.type().orElse("Encounter").equals("Encounter");
         return parameter(
@@ -113,7 +113,7 @@ public final class RequestParameters {
     }
 
     /** Returns the caller's free-text reason for the request, if it gives one. */
-    static Optional<String> reason(RoutingContext context) {
+    public static Optional<String> reason(RoutingContext context) {
         Predicate<String> line =
                 text -> text.length() <= MAX_REASON_LENGTH && text.chars().noneMatch(Character::isISOControl);
         return parameter(
@@ -125,7 +125,7 @@ public final class RequestParameters {
     }
 
     /** Returns the leaves that a citation should disclose. The default is all except the whole content. */
-    static Set<LeafField> fields(RoutingContext context) {
+    public static Set<LeafField> fields(RoutingContext context) {
         String requested = context.request().getParam("fields");
         if (requested == null || requested.isBlank()) {
             return EnumSet.complementOf(EnumSet.of(LeafField.CONTENT));

@@ -1,4 +1,4 @@
-package health.countersign.restapi;
+package health.countersign.member.api;
 
 /** The token scopes of the REST API. */
 public final class Scopes {

@@ -1,4 +1,4 @@
-package health.countersign.restapi;
+package health.countersign.member.api;
 
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.ProblemException;
@@ -23,7 +23,7 @@ public final class StreamedResponse {
         this.head = head;
     }
 
-    StreamedResponse add(Buffer text) {
+    public StreamedResponse add(Buffer text) {
         buffered.appendBuffer(text);
         return this;
     }

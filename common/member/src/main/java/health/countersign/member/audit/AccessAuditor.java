@@ -1,4 +1,4 @@
-package health.countersign.restapi;
+package health.countersign.member.audit;
 
 import health.countersign.domain.CardId;
 import health.countersign.member.runtime.StoreExecutor;

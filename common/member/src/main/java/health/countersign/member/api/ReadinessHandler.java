@@ -1,4 +1,4 @@
-package health.countersign.restapi;
+package health.countersign.member.api;
 
 import health.countersign.member.view.ReadModelReadiness;
 import health.countersign.platform.http.ProblemException;

@@ -1,4 +1,4 @@
-package health.countersign.restapi;
+package health.countersign.platform.http;
 
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
