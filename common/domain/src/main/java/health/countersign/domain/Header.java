@@ -52,7 +52,8 @@ public record Header(
         touches = List.copyOf(touches);
         if (touches.isEmpty() || touches.size() > MAX_TOUCHES || requires.size() > MAX_TOUCHES) {
             throw new InvalidChangeException(
-                    "a change must touch 1 to %d entries and facts, and can require at most %d other changes".formatted(MAX_TOUCHES, MAX_TOUCHES));
+                    "a change must touch 1 to %d entries and facts, and can require at most %d other changes"
+                            .formatted(MAX_TOUCHES, MAX_TOUCHES));
         }
         JsonTrees.ascending(touches.stream().map(Touch::key).toList(), "touches");
         if (!extensions.group().isEmpty() && !extensions.group().contains(commitment)) {

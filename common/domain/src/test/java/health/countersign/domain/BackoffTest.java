@@ -11,7 +11,8 @@ class BackoffTest {
     void growsUntilTheMaximum() {
         assertThat(IntStream.range(0, 5).mapToObj(Backoff.doubling(100, 500)::delay))
                 .containsExactly(100L, 200L, 400L, 500L, 500L);
-        assertThat(IntStream.range(0, 4).mapToObj(new Backoff(10, 91, 3)::delay)).containsExactly(10L, 30L, 90L, 91L);
+        assertThat(IntStream.range(0, 4).mapToObj(new Backoff(10, 91, 3)::delay))
+                .containsExactly(10L, 30L, 90L, 91L);
     }
 
     @Test

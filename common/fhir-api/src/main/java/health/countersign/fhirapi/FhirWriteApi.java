@@ -17,8 +17,9 @@ import health.countersign.fhirapi.plan.ResponseEntries;
 import health.countersign.fhirapi.response.BundleWriter;
 import health.countersign.fhirapi.response.FhirResponse;
 import health.countersign.fhirapi.write.BundleExecutor;
-import health.countersign.fhirapi.write.BundleExecutor.JoinedException;
+import health.countersign.fhirapi.write.BundleExecutor.Completion;
 import health.countersign.fhirapi.write.FhirWriter;
+import health.countersign.fhirapi.write.PlannedBundle;
 import health.countersign.fhirapi.write.RequestKey;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.runtime.StoreExecutor;
@@ -158,15 +159,19 @@ record FhirWriteApi(
                     return new WriteResult(
                             bundle,
                             plan,
-                            new BundleExecutor(bundle, writer, store, clock, plan, existing.isPresent()),
+                            new BundleExecutor(
+                                    new PlannedBundle(bundle, plan), writer, store, clock, existing.isPresent()),
                             Map.of());
                 }))
                 .compose(result -> result.executor()
                         .write()
-                        .map(responses -> new WriteResult(bundle, result.plan(), result.executor(), responses)))
-                .recover(failure -> failure instanceof JoinedException
-                        ? retry(bundle, attempts - 1)
-                        : Future.failedFuture(failure));
+                        .compose(completion -> completion == Completion.DONE
+                                ? Future.succeededFuture(new WriteResult(
+                                        bundle,
+                                        result.plan(),
+                                        result.executor(),
+                                        result.executor().responses()))
+                                : retry(bundle, attempts - 1)));
     }
 
     private Future<WriteResult> retry(BundleRequest bundle, int attempts) {

@@ -104,8 +104,7 @@ class PatchTest {
         String end = "{'op':'test','path':'/id','value':'p'}]";
 
         assertThatThrownBy(() -> patched("[" + doubling.repeat(40) + end)).hasMessageContaining("10000000 bytes");
-        assertThatThrownBy(() -> patched("[" + deeper.repeat(70) + end))
-                .hasMessageContaining("64 nesting levels");
+        assertThatThrownBy(() -> patched("[" + deeper.repeat(70) + end)).hasMessageContaining("64 nesting levels");
         assertThatThrownBy(() -> patched("[" + doubling.repeat(1_000) + end)).hasMessageContaining("1000 operations");
     }
 

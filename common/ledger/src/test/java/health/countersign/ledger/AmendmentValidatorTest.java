@@ -82,8 +82,7 @@ class AmendmentValidatorTest {
                 /* approval= */ keys.seal(), /* seal= */ keys.approval(), keys.recovery(), keys.wrapping());
         TestEpoch third = SECOND.next(SECOND.amend().rotatingKeys(CLINIC).agreed());
 
-        assertThat(violation(third, third.amend().with(clinic)))
-                .contains("a new key of clinic has already been used");
+        assertThat(violation(third, third.amend().with(clinic))).contains("a new key of clinic has already been used");
         assertThat(violation(third, third.amend().with(with(PHARMACY, keys))))
                 .contains("pharmacy has already been used");
         assertThat(violation(SECOND, SECOND.amend().with(with(CLINIC, swapped))))

@@ -5,16 +5,13 @@ import health.countersign.ledger.Ledger;
 import health.countersign.member.amendment.AmendmentHandler;
 import health.countersign.member.api.ApiContext;
 import health.countersign.member.api.SubmissionPipeline;
-import health.countersign.member.attachment.AttachmentFiles;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.audit.RemoteAuditLogClient;
-import health.countersign.member.citation.ClaimCitations;
 import health.countersign.member.emergency.PatientQueryClient;
 import health.countersign.member.emergency.RemoteEmergencyAccessClient;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeWaiters;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.member.submit.Submitter;
 import health.countersign.member.view.CardReport;
 import health.countersign.member.view.ChangeTracer;
 import health.countersign.member.view.CitedContentCache;
@@ -25,7 +22,12 @@ import io.vertx.ext.web.Router;
 import java.time.InstantSource;
 
 /** Mounts the REST endpoints of an organization's service. */
-public record MemberApi(ApiContext context, RemoteClients remote, Ledger ledger, AmendmentHandler amendments, CertificateExpiry certificates) {
+public record MemberApi(
+        ApiContext context,
+        RemoteClients remote,
+        Ledger ledger,
+        AmendmentHandler amendments,
+        CertificateExpiry certificates) {
     private static final ApiPage PAGE = new ApiPage(document());
 
     /** The clients for the services of other organizations. */
@@ -82,6 +84,13 @@ public record MemberApi(ApiContext context, RemoteClients remote, Ledger ledger,
     }
 
     private AmendmentApi amendmentApi() {
-        return new AmendmentApi(context.self(), context.store(), amendments, certificates, context.clock(), context.reports(), context.auditor());
+        return new AmendmentApi(
+                context.self(),
+                context.store(),
+                amendments,
+                certificates,
+                context.clock(),
+                context.reports(),
+                context.auditor());
     }
 }

@@ -191,9 +191,9 @@ public final class Member {
 
     private MemberApi restApi(ApiContext context) {
         MemberApi.RemoteClients remote = new MemberApi.RemoteClients(
-                        new RemoteAuditLogClient(vertx, outbound(), Scopes.READS),
-                        new RemoteEmergencyAccessClient(vertx, outbound(), Scopes.EMERGENCY),
-                        new PatientQueryClient(vertx, outbound(), Scopes.EMERGENCY));
+                new RemoteAuditLogClient(vertx, outbound(), Scopes.READS),
+                new RemoteEmergencyAccessClient(vertx, outbound(), Scopes.EMERGENCY),
+                new PatientQueryClient(vertx, outbound(), Scopes.EMERGENCY));
         return new MemberApi(context, remote, dependencies.ledger(), amendments, dependencies.certificates());
     }
 

@@ -12,6 +12,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -114,6 +115,27 @@ class FhirBundleIT extends MemberApiTestBase {
         assertThat(statuses(await(send(bundle("batch", post("", condition("Patient/" + patient.substring(9))))))))
                 .as("in another batch, without an id, it is a new one")
                 .containsExactly("201 Created");
+    }
+
+    @Test
+    void concurrentTransactionsWithTheSameConditionCreateOneResource() throws Exception {
+        String patient = urn();
+        assertThat(statuses(await(send(bundle("batch", post(patient, person("Racing"))))))).containsExactly("201 Created");
+        List<Future<HttpResponse<Buffer>>> sent = new ArrayList<>();
+        for (int i = 0; i < 8; i++) {
+            JsonObject entry = post(urn(), condition("Patient/" + patient.substring(9))
+                            .put("identifier", new JsonArray().add(json("{system: 'urn:problem', value: 'race'}"))));
+            entry.getJsonObject("request").put("ifNoneExist", "identifier=urn:problem|race");
+            sent.add(send(bundle("transaction", entry)));
+        }
+
+        List<String> statuses = new ArrayList<>();
+        for (Future<HttpResponse<Buffer>> response : sent) {
+            statuses.addAll(statuses(await(response)));
+        }
+
+        assertThat(statuses).containsOnly("201 Created", "200 OK").containsOnlyOnce("201 Created");
+        assertThat(total("Condition?patient=" + patient.substring(9))).isEqualTo(1);
     }
 
     @Test

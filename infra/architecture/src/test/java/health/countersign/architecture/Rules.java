@@ -31,7 +31,9 @@ final class Rules {
     private static final String COMMON = "domain json fhir platform ledger";
     private static final String MEMBER = COMMON + " rules consortium store member";
     /** The lab code: the modules of {@code infra}. */
-    private static final String[] LABORATORY = {"processes", "postgres", "embedded", "bigchaindb", "kafka", "lab", "faults"};
+    private static final String[] LABORATORY = {
+        "processes", "postgres", "embedded", "bigchaindb", "kafka", "lab", "faults"
+    };
 
     /** The modules that each module may depend on. */
     private static final Map<String, String> ALLOWED_DEPENDENCIES = Map.ofEntries(
@@ -224,7 +226,8 @@ final class Rules {
         String from = module(dependency.getOriginClass());
         String to = module(dependency.getTargetClass());
         boolean restricted = ALLOWED_DEPENDENCIES.containsKey(from)
-                && (ALLOWED_DEPENDENCIES.containsKey(to) || Set.of("app", "lab", "faults").contains(to));
+                && (ALLOWED_DEPENDENCIES.containsKey(to)
+                        || Set.of("app", "lab", "faults").contains(to));
         return !restricted
                 || from.equals(to)
                 || List.of(ALLOWED_DEPENDENCIES.get(from).split(" ", -1)).contains(to);

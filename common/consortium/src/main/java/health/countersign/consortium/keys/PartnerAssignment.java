@@ -175,7 +175,7 @@ public final class PartnerAssignment {
         }
         if (!partners.isEmpty() && !openers.contains(member)) {
             throw new IllegalArgumentException(member
-                    + " cannot have partners: it may not write the identity section, so it cannot open" + " cards");
+                    + " cannot have partners: it may not write the identity section, so it cannot open cards");
         }
     }
 }

@@ -169,7 +169,7 @@ final class PatientWriteGuard {
     private static void require(boolean own) {
         if (!own) {
             throw Problems.forbidden("A patient's token can write only to that patient's record, and can reference only"
-                    + " resources in that record. Reference the Patient by id, and create resources with" + " POST.");
+                    + " resources in that record. Reference the Patient by id, and create resources with POST.");
         }
     }
 }

@@ -1,7 +1,6 @@
 package health.countersign.fhir.value;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.rules.resource.EntrySummary;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +37,7 @@ public record TimeRange(Instant earliest, Instant latest) {
     }
 
     /**
-     * Returns the range of an {@link EntrySummary#period()} ({@code start/end}), or empty if its start is missing or
+     * Returns the range of the period of an entry summary ({@code start/end}), or empty if its start is missing or
      * cannot be parsed.
      */
     public static Optional<TimeRange> ofSummary(String period) {
@@ -47,7 +46,7 @@ public record TimeRange(Instant earliest, Instant latest) {
         return start.map(from -> new TimeRange(from.earliest(), end.orElse(from).latest()));
     }
 
-    /** Returns the start of an {@link EntrySummary#period()}, or empty if it is missing or cannot be parsed. */
+    /** Returns the start of the period of an entry summary, or empty if it is missing or cannot be parsed. */
     public static Optional<TimeRange> startOfSummary(String period) {
         return parse(period.substring(0, Math.max(0, period.lastIndexOf('/'))));
     }

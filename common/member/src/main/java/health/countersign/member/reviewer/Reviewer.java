@@ -335,7 +335,9 @@ public final class Reviewer {
                 .addKeyValue("change", proposal.id())
                 .addKeyValue("rule", rule)
                 .addKeyValue("failure", failure.getClass().getName())
-                .addKeyValue("at", Stream.of(failure.getStackTrace()).limit(LOGGED_FRAMES).toList())
+                .addKeyValue(
+                        "at",
+                        Stream.of(failure.getStackTrace()).limit(LOGGED_FRAMES).toList())
                 .log("a review failed with an internal error; the change is refused");
         return refusal(RefusalReason.REVIEW_FAILED);
     }

@@ -85,7 +85,8 @@ public record ProposalSigner(
             }
             return records;
         } catch (InvalidChangeException e) {
-            throw new ProblemException(422, "change-malformed", "Invalid change", "The change is invalid: " + e.getMessage() + ".");
+            throw new ProblemException(
+                    422, "change-malformed", "Invalid change", "The change is invalid: " + e.getMessage() + ".");
         }
     }
 

@@ -19,7 +19,8 @@ final class RetransmitBackoff {
     /** Tracks exactly these messages: schedules the new ones and forgets all others. */
     void track(Collection<SignedMessage> messages, long now) {
         schedule.keySet().retainAll(Set.copyOf(messages));
-        messages.forEach(message -> schedule.putIfAbsent(message, new NextAttempt(now + NANOS.initial(), NANOS.initial())));
+        messages.forEach(
+                message -> schedule.putIfAbsent(message, new NextAttempt(now + NANOS.initial(), NANOS.initial())));
     }
 
     boolean isDue(SignedMessage message, long now) {

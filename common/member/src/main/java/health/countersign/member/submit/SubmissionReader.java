@@ -159,7 +159,7 @@ public final class SubmissionReader {
                     422,
                     "sections-mixed",
                     "Multiple sections",
-                    "All entries of a change must belong to the same section, but these entries belong" + " to "
+                    "All entries of a change must belong to the same section, but these entries belong to "
                             + sections.stream().map(Section::wire).sorted().toList() + ".");
         }
         return sections.iterator().next();

@@ -63,7 +63,10 @@ class FailureDuringReviewTest extends InMemoryConsortiumTestBase {
         assertThat(log.list).singleElement().satisfies(event -> {
             assertThat(event.getThrowableProxy()).isNull();
             assertThat(event.getFormattedMessage() + event.getKeyValuePairs())
-                    .contains("reads-the-card", "IllegalStateException", getClass().getSimpleName() + ".java")
+                    .contains(
+                            "reads-the-card",
+                            "IllegalStateException",
+                            getClass().getSimpleName() + ".java")
                     .doesNotContain("Jane");
         });
     }

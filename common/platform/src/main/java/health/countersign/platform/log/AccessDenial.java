@@ -30,7 +30,7 @@ public record AccessDenial(String sentence) {
         Optional<AuthorizationException> unauthorized = findCause(failure, AuthorizationException.class);
         if (unauthorized.isPresent()) {
             return Optional.of(new AccessDenial(
-                    ("Kafka denied %s access to %s: the consortium's operator has not granted the" + " required ACL")
+                    ("Kafka denied %s access to %s: the consortium's operator has not granted the required ACL")
                             .formatted(subject(ClientCertificate.of(settings)), resource(unauthorized.get()))));
         }
         return findCause(failure, TimeoutException.class)

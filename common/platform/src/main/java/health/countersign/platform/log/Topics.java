@@ -127,7 +127,7 @@ public final class Topics {
 
     private static IllegalStateException forbidden(List<TopicPlan> missing) {
         return new IllegalStateException(
-                "Kafka topics are missing or not visible to this client, which is not authorized to" + " create them: "
+                "Kafka topics are missing or not visible to this client, which is not authorized to create them: "
                         + missing.stream().map(topic -> topic.topic().wire()).collect(Collectors.joining(", "))
                         + "; the consortium's operator must run './countersign topics create --rights'");
     }

@@ -106,7 +106,7 @@ final class StoreFiles implements AutoCloseable {
         } else if (!Arrays.equals(format, FORMAT_1)) {
             close();
             throw new EmbeddedStartException("the ledger in " + directory
-                    + " has an unsupported storage format; it was written by a different version of this" + " program");
+                    + " has an unsupported storage format; it was written by a different version of this program");
         }
     }
 

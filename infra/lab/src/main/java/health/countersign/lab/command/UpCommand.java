@@ -128,7 +128,8 @@ public final class UpCommand extends ConsoleCommand {
     @Override
     protected int run(Console console) throws Exception {
         boolean separate = processes || copies != 1 || cluster != null;
-        Agreement defaults = separate ? Agreement.localExample() : Agreement.localExample().withLanes(1);
+        Agreement defaults =
+                separate ? Agreement.localExample() : Agreement.localExample().withLanes(1);
         Agreement founders = agreement == null ? defaults : AgreementFile.read(agreement);
         ShutdownSignal stop = new ShutdownSignal();
         try {

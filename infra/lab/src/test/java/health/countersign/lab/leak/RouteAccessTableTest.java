@@ -127,7 +127,8 @@ class RouteAccessTableTest {
         ConsortiumFounding founding = new ConsortiumFounding(directory, Ed25519.preferred());
         var consortium = founding.found(Agreement.localExample()).consortium();
         LocalMember self = new LocalMember(id, founding.keys(id).ring(), consortium, Ed25519.preferred());
-        ApiContext member = new ApiContext(self, null, new SubmissionPipeline(null, null), null, null, null, null, null);
+        ApiContext member =
+                new ApiContext(self, null, new SubmissionPipeline(null, null), null, null, null, null, null);
         FhirApi fhir = new FhirApi(member, Settings.of(FhirSettings.class, Map.of()));
         Router router = Router.router(vertx);
         fhir.mountOpen(router, Optional.empty());

@@ -54,7 +54,8 @@ class Hl7v2IT {
                 .await()
                 .actualPort();
         ConsortiumFiles files = new ConsortiumFiles(directory.resolve("data"));
-        consortium = ConsortiumFixtures.startLocal(files, Agreement.localExample().withLanes(1));
+        consortium =
+                ConsortiumFixtures.startLocal(files, Agreement.localExample().withLanes(1));
         Path feed = Files.writeString(
                 directory.resolve("feed.yaml"),
                 "feeds: {ward: {host: 127.0.0.1, port: %d, events: '%s', audience: countersign}}"

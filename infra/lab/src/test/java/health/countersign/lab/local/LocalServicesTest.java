@@ -37,7 +37,8 @@ class LocalServicesTest {
     @BeforeEach
     void createConsortium() throws IOException {
         files = new ConsortiumFiles(directory.resolve("data"));
-        organizations = ConsortiumFolder.openOrCreate(files, Agreement.localExample()).organizations();
+        organizations =
+                ConsortiumFolder.openOrCreate(files, Agreement.localExample()).organizations();
         services = new LocalServices(files, INFRASTRUCTURE, new LocalPorts(8080, 9092, 9984).services());
     }
 

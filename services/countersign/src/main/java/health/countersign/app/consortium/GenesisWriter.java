@@ -73,7 +73,6 @@ public record GenesisWriter(Vertx vertx, Ledger ledger) {
         return ledger.find(genesis.id())
                 .compose(found -> found.isPresent()
                         ? Future.succeededFuture()
-                        : vertx.timer(pause)
-                                .compose(later -> awaitCommit(genesis, POLL_MILLIS.next(pause))));
+                        : vertx.timer(pause).compose(later -> awaitCommit(genesis, POLL_MILLIS.next(pause))));
     }
 }

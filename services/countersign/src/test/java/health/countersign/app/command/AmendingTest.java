@@ -67,8 +67,9 @@ class AmendingTest {
             as("clinic", "amend " + change).is(ExitCode.USAGE, "has not adopted its first amendment");
         }
         assertThat(root.resolve("data/organizations/clinic/keys/later.key")).doesNotExist();
-        String fingerprint =
-                as("clinic", "amend").is(ExitCode.OK, "keys and terms are unchanged").fingerprint();
+        String fingerprint = as("clinic", "amend")
+                .is(ExitCode.OK, "keys and terms are unchanged")
+                .fingerprint();
         Path draft = root.resolve("data/amendment.json");
         String unsigned = Files.readString(draft);
 

@@ -227,8 +227,8 @@ class ConsortiumFolderTest {
         Files.delete(files.consortium());
         Map<Path, String> before = contents(files.directory());
 
-        assertThatThrownBy(() ->
-                        ConsortiumFolder.openOrCreate(files, Agreement.localExample().withLanes(1)))
+        assertThatThrownBy(() -> ConsortiumFolder.openOrCreate(
+                        files, Agreement.localExample().withLanes(1)))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContainingAll("no consortium.json", "organizations, offline", "restore consortium.json from")
                 .hasMessageContaining(files.organization(new OrganizationId("billing-office"))

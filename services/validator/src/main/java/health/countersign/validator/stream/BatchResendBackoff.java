@@ -7,7 +7,8 @@ import java.util.concurrent.TimeUnit;
 
 /** An exponential backoff schedule for republishing a batch that has been in flight for too long. */
 final class BatchResendBackoff {
-    private static final Backoff MILLIS = Backoff.doubling(TimeUnit.SECONDS.toMillis(10), TimeUnit.MINUTES.toMillis(10));
+    private static final Backoff MILLIS =
+            Backoff.doubling(TimeUnit.SECONDS.toMillis(10), TimeUnit.MINUTES.toMillis(10));
 
     private Optional<BatchPosition> batch;
     private long due;

@@ -152,7 +152,7 @@ public record Translation(List<PatientUpdate> subjects, List<Hl7Error> warnings,
                     Hl7Error.Code.MESSAGE_TYPE,
                     "MSH^1^9",
                     defaults.bills()
-                            ? "A billing endpoint accepts only DFT." + " Send this message to a hospital's endpoint."
+                            ? "A billing endpoint accepts only DFT. Send this message to a hospital's endpoint."
                             : "A hospital cannot submit charges. Send DFT to the billing office's endpoint.");
         }
     }

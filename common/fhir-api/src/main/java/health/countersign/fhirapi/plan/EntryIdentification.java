@@ -1,0 +1,151 @@
+package health.countersign.fhirapi.plan;
+
+import health.countersign.domain.CardId;
+import health.countersign.fhirapi.person.SubjectCardResolver;
+import health.countersign.fhirapi.plan.BundleCardResolver.Item;
+import health.countersign.fhirapi.plan.BundleConditions.Match;
+import health.countersign.fhirapi.plan.BundleRequest.Entry;
+import health.countersign.fhirapi.plan.ResourceWriteReader.ReceivedResource;
+import health.countersign.fhirapi.response.Renderer;
+import health.countersign.fhirapi.response.UnsupportedInteractions;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.store.engine.Session;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.StoredResource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The first planning phase: reads each entry and determines which resource on this server it denotes, if any. */
+final class EntryIdentification {
+    private static final String PATIENT = "Patient";
+
+    private final EntryPlans plans;
+    private final ResourceRepository resources;
+    private final ResourceWriteReader reader;
+    private final EntryMatcher matcher;
+    private final PatientCardFinder people;
+    private final BundleReferenceResolver links;
+    private final BundleConditions conditions;
+    private final ResponseEntries responses;
+    private final PatientWriteGuard guard;
+
+    EntryIdentification(
+            Session session, BundleRequest bundle, EntryPlans plans, ResourceWriteReader reader, EntryMatcher matcher) {
+        this.plans = plans;
+        this.resources = new ResourceRepository(session);
+        this.reader = reader;
+        this.matcher = matcher;
+        this.people = new PatientCardFinder(session, bundle.sender().caller().organization());
+        this.links = new BundleReferenceResolver(bundle.entries(), resources, bundle.sender());
+        this.conditions = new BundleConditions(session, bundle, links);
+        this.responses = bundle.sender().responses();
+        this.guard = new PatientWriteGuard(resources, bundle.sender());
+    }
+
+    /** Identifies all entries. Ids come first, because reading an entry rewrites its references to other entries. */
+    void identifyAll() {
+        plans.forEachUndecided(this::assignId);
+        plans.forEachUndecided(guard::accept);
+        plans.forEachUndecided(this::read);
+        plans.forEachUndecided(this::recognize);
+    }
+
+    /** Evaluates the conditions that reference other entries. Those entries must have their cards first. */
+    void matchDependentConditions() {
+        plans.forEachUndecided(entryPlan -> {
+            if (conditions.referencesOtherEntries(entryPlan.entry)) {
+                match(entryPlan);
+            }
+        });
+    }
+
+    /** Reads an entry that an earlier plan of the same Bundle decided to write. */
+    void restore(EntryPlanState entryPlan) {
+        read(entryPlan);
+        conditions.markUnmatched(entryPlan.index, plans::path);
+    }
+
+    /** Returns the conditions that must still match nothing when their entries are written, by entry index. */
+    Map<Integer, ConditionalWrite> unmatchedConditions() {
+        return conditions.unmatched();
+    }
+
+    /** Validates the request of an entry, and determines its id on this server as far as the request implies it. */
+    private void assignId(EntryPlanState entryPlan) {
+        Entry entry = entryPlan.entry;
+        if (entry.isPatch()) {
+            throw entry.rejection().orElseThrow().exception();
+        }
+        if (entry.method().equals("DELETE")) {
+            throw UnsupportedInteractions.delete(entry.type()).exception();
+        }
+        if (!Set.of("POST", "PUT").contains(entry.method())) {
+            throw new ProblemException(
+                    405,
+                    "method-not-allowed",
+                    "Method not supported in a Bundle",
+                    "Bundle entries support only the methods GET, POST, PUT and PATCH.");
+        }
+        UnsupportedInteractions.requireSupported(entry.type());
+        guard.checkTarget(entry);
+        if (entry.condition().isPresent()) {
+            entryPlan.name = SourceId.of(entry).id();
+            if (!conditions.referencesOtherEntries(entry)) {
+                match(entryPlan);
+            }
+        } else if (entry.isUpdate()) {
+            entryPlan.name = entry.urlId();
+            entryPlan.known = resources.find(entry.type(), entryPlan.name);
+        } else {
+            entryPlan.name = SourceId.of(entry).id();
+        }
+    }
+
+    /** Resolves the condition of an entry to a resource on this server, or to an earlier entry of the Bundle. */
+    private void match(EntryPlanState entryPlan) {
+        Match match = conditions.find(entryPlan.index, plans::path);
+        match.resource().ifPresent(stored -> {
+            plans.disclosedCards().add(stored.card());
+            entryPlan.bindTo(stored);
+            if (!entryPlan.entry.isUpdate()) {
+                entryPlan.respondWith(responses.existing(new Renderer(resources).render(stored), plans.isSingle()));
+            }
+        });
+        match.twin().map(plans::get).ifPresent(twin -> {
+            entryPlan.bindTo(twin);
+            if (!entryPlan.entry.isUpdate()) {
+                entryPlan.decision = Optional.of(EntryDecision.sameAs(twin));
+            }
+        });
+    }
+
+    private void read(EntryPlanState entryPlan) {
+        Entry entry = entryPlan.entry;
+        ReceivedResource receivedResource = reader.read(
+                entry,
+                reference -> links.indexOf(entry, reference)
+                        .map(plans::get)
+                        .filter(target -> !target.name.isEmpty())
+                        .map(EntryPlanState::path)
+                        .or(() -> links.findImported(entry, reference))
+                        .orElseGet(() -> links.unresolved(entry, reference)));
+        guard.checkReferences(entryPlan, receivedResource.tree(), plans::findStored);
+        entryPlan.item = new Item(receivedResource, entryPlan.name, entryPlan.known.map(StoredResource::card));
+    }
+
+    /** Determines an entry's card from the data on this server, even for a Patient without an identifier. */
+    private void recognize(EntryPlanState entryPlan) {
+        if (entryPlan.known.isPresent()) {
+            return;
+        }
+        Optional<CardId> card = Optional.empty();
+        if (entryPlan.entry.type().equals(PATIENT)) {
+            card = people.card(entryPlan.entry, entryPlan.tree());
+        } else if (SubjectCardResolver.hasSubject(entryPlan.tree())) {
+            entryPlan.known = matcher.findOwn(entryPlan.entry);
+            card = entryPlan.known.map(StoredResource::card);
+        }
+        entryPlan.item = new Item(entryPlan.item.sent(), entryPlan.name, card);
+    }
+}

@@ -1,0 +1,171 @@
+package health.countersign.fhirapi.write;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.ChangeId;
+import health.countersign.fhirapi.plan.BundleRequest;
+import health.countersign.fhirapi.plan.BundleRequest.Kind;
+import health.countersign.fhirapi.plan.ConditionalWrite;
+import health.countersign.fhirapi.plan.EntryDecision;
+import health.countersign.fhirapi.plan.PatientCardFinder;
+import health.countersign.fhirapi.plan.ResourceWrite;
+import health.countersign.fhirapi.write.FhirWriter.Deadlines;
+import health.countersign.member.submit.Submission;
+import health.countersign.member.submit.Submitter;
+import health.countersign.store.engine.Session;
+import health.countersign.store.proposal.IdempotencyKeyTable.DuplicateRequestException;
+import io.vertx.core.Future;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Submits the entries of one Bundle so that repeating the request creates no second change. Each change holds request
+ * keys until the client has its response. Confined to one event loop.
+ */
+final class IdempotentSubmitter {
+    private static final Bytes EMPTY = Bytes.of(new byte[0]);
+
+    private final PlannedBundle bundle;
+    private final FhirWriter writer;
+    /** Shared by all changes of the Bundle, because a large Bundle may contain many references that never resolve. */
+    private final Deadlines deadlines;
+
+    /** The key of the whole Bundle, under which its plan is stored. */
+    private final RequestKey bundleKey;
+
+    private final Map<ChangeId, Set<RequestKey>> heldKeys = new HashMap<>();
+    private boolean planStored;
+
+    /** @param planStored whether the plan was stored when the same Bundle was received earlier */
+    IdempotentSubmitter(PlannedBundle bundle, FhirWriter writer, InstantSource clock, boolean planStored) {
+        this.bundle = bundle;
+        this.writer = writer;
+        this.deadlines = new Deadlines(bundle.sender().deadline(), clock.millis() + Submitter.TIMEOUT_MILLIS);
+        this.bundleKey =
+                RequestKey.request(bundle.sender().caller(), bundle.request().fingerprint());
+        this.planStored = planStored;
+    }
+
+    /** Rolls back the store transaction of a submission whose precondition no longer holds. */
+    private static final class Rollback extends RuntimeException {
+        private final transient SubmitResult result;
+
+        Rollback(SubmitResult result) {
+            super("the precondition of a submission failed", null, false, false);
+            this.result = result;
+        }
+    }
+
+    /**
+     * Submits one change for each group, all atomically, or joins the change of an identical earlier request. The
+     * future fails only for an internal error.
+     *
+     * @param round the number of earlier rounds of resubmission; it distinguishes a resubmission from a repeated request
+     */
+    Future<SubmitResult> submit(List<List<Integer>> groups, int round) {
+        List<Integer> indexes = groups.stream().flatMap(List::stream).toList();
+        RequestKey key = RequestKey.request(bundle.sender().caller(), requestText(indexes, round));
+        return writer.findExisting(key)
+                .compose(existing -> existing.isPresent()
+                        ? Future.succeededFuture(join(existing.get().change()))
+                        : create(groups, indexes, key))
+                .recover(failure -> toResult(failure, key))
+                .onSuccess(result -> {
+                    if (result instanceof SubmitResult.Submitted submitted) {
+                        planStored = true;
+                        heldKeys.put(submitted.change(), Set.copyOf(List.of(key, bundleKey)));
+                    }
+                });
+    }
+
+    /** Releases the request keys, so that the same Bundle counts as a new request. */
+    void releaseKeys() {
+        heldKeys.forEach(writer::releaseKeys);
+    }
+
+    private Future<SubmitResult> create(List<List<Integer>> groups, List<Integer> indexes, RequestKey key) {
+        Map<RequestKey, Bytes> keys = new LinkedHashMap<>(Map.of(key, EMPTY));
+        if (!planStored) {
+            keys.put(bundleKey, EntryDecision.bytes(bundle.plan().decisions()));
+        }
+        List<ConditionalWrite> conditions = indexes.stream()
+                .flatMap(index -> Optional.ofNullable(bundle.plan().conditions().get(index)).stream())
+                .toList();
+        conditions.forEach(condition -> keys.put(RequestKey.condition(condition), EMPTY));
+        Consumer<Session> precondition =
+                session -> findConflict(session, conditions, indexes).ifPresent(conflict -> {
+                    throw new Rollback(conflict);
+                });
+        return writer.submit(
+                        groups.stream().map(this::submission).toList(), keys, bundle.sender(), precondition, deadlines)
+                .map(SubmitResult.Submitted::new);
+    }
+
+    /** Checks, on the store's writer thread, whether a concurrent request has created what the plan found absent. */
+    private Optional<SubmitResult> findConflict(
+            Session session, List<ConditionalWrite> conditions, List<Integer> indexes) {
+        Optional<SubmitResult> existing = conditions.stream()
+                .flatMap(condition -> condition.find(session).stream())
+                .findFirst()
+                .map(SubmitResult.ResourceExists::new);
+        if (existing.isPresent() || !opensSecondCard(session, indexes)) {
+            return existing;
+        }
+        return Optional.of(
+                planStored
+                        ? new SubmitResult.Refused(BundleExecutor.inProgress().exception())
+                        : new SubmitResult.PlanObsolete());
+    }
+
+    /** Returns whether a person already has another card. Two requests may register the same person concurrently. */
+    private boolean opensSecondCard(Session session, List<Integer> indexes) {
+        PatientCardFinder people =
+                new PatientCardFinder(session, bundle.sender().caller().organization());
+        return indexes.stream()
+                .filter(index -> bundle.write(index).opens())
+                .anyMatch(index -> people.card(
+                                bundle.entry(index), bundle.write(index).resource())
+                        .filter(card -> !card.equals(bundle.write(index).card()))
+                        .isPresent());
+    }
+
+    private Future<SubmitResult> toResult(Throwable failure, RequestKey key) {
+        if (failure instanceof Rollback rollback) {
+            return Future.succeededFuture(rollback.result);
+        }
+        if (failure instanceof DuplicateRequestException duplicate) {
+            // A key that is not one of this Bundle is the condition of another request.
+            boolean sameRequest =
+                    duplicate.key().equals(key.key()) || duplicate.key().equals(bundleKey.key());
+            ChangeId change = duplicate.result().change();
+            return Future.succeededFuture(sameRequest ? join(change) : new SubmitResult.ResourcePending(change));
+        }
+        SubmitResult.Refused refused = new SubmitResult.Refused(failure);
+        return refused.problem().status() == 500 ? Future.failedFuture(failure) : Future.succeededFuture(refused);
+    }
+
+    /**
+     * Joins a change that an identical request created. Without that request's plan we cannot map the change to Bundle
+     * entries, so the caller must plan again.
+     */
+    private SubmitResult join(ChangeId change) {
+        return planStored ? new SubmitResult.Submitted(change) : new SubmitResult.PlanObsolete();
+    }
+
+    private String requestText(List<Integer> indexes, int round) {
+        BundleRequest request = bundle.request();
+        return request.kind() == Kind.SINGLE && round == 0
+                ? request.fingerprint()
+                : request.fingerprint() + " " + indexes + " " + round;
+    }
+
+    private Submission submission(List<Integer> group) {
+        return ResourceWrite.submission(
+                group.stream().map(bundle::write).toList(), bundle.sender().reason());
+    }
+}

@@ -1,0 +1,31 @@
+package health.countersign.fhirapi.write;
+
+import health.countersign.fhirapi.plan.BundlePlan;
+import health.countersign.fhirapi.plan.BundleRequest;
+import health.countersign.fhirapi.plan.BundleRequest.Entry;
+import health.countersign.fhirapi.plan.BundleRequest.Sender;
+import health.countersign.fhirapi.plan.ResourceWrite;
+import java.util.List;
+
+/** A Bundle together with its plan. Entries are identified by their index in the plan. */
+public record PlannedBundle(BundleRequest request, BundlePlan plan) {
+    Sender sender() {
+        return request.sender();
+    }
+
+    ResourceWrite write(int index) {
+        return plan.writes().get(index);
+    }
+
+    /**
+     * Returns the request entry for a planned write. An entry that is written to several cards appears only once in the
+     * request.
+     */
+    Entry entry(int index) {
+        List<Entry> entries = request.entries();
+        return entries.get(
+                index < entries.size()
+                        ? index
+                        : plan.decisions().get(index).sameAs().orElseThrow());
+    }
+}
