@@ -62,8 +62,8 @@ public final class RestClient implements AutoCloseable {
     static String address(URI service) {
         boolean http = "http".equals(service.getScheme()) || "https".equals(service.getScheme());
         if (!http || service.getRawAuthority() == null) {
-            throw new IllegalArgumentException(service
-                    + " is not a valid service URL; expected an HTTP or HTTPS URL such as https://example.org");
+            throw new IllegalArgumentException(
+                    service + " is not a valid service URL; expected an HTTP or HTTPS URL such as https://example.org");
         }
         return service.toString().replaceFirst("/+$", "");
     }

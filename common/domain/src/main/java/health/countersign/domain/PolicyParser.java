@@ -10,8 +10,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads endorsement policies: {@code policy = organization | list}, {@code list = ("all" | "any" | n "of") "(" part
- * {"," part} ")"}, {@code part = policy | "role:" role}. At most {@value #MAX_LENGTH} characters, three lists deep.
+ * Parses endorsement policies. A policy has at most {@value #MAX_LENGTH} characters and three levels of nested lists.
+ *
+ * <pre>
+ * policy = organization | list
+ * list   = ("all" | "any" | n "of") "(" part {"," part} ")"
+ * part   = policy | "role:" role
+ * </pre>
  */
 public final class PolicyParser {
     /** The maximum length of a policy. Longer strings are rejected without being parsed. */

@@ -21,7 +21,7 @@ import org.hl7.fhir.r4.model.ValueSet;
 import org.hl7.fhir.r4.model.ValueSet.ConceptSetComponent;
 
 /**
- * Writes HL7's definitions as the lines that {@code StructureTable} reads; {@code +} marks elements of summaries.
+ * Converts HL7's FHIR definitions to the table that {@code StructureTable} reads. {@code +} marks a summary element.
  * <pre>
  * codes observation-status amended cancelled …
  * resource Observation

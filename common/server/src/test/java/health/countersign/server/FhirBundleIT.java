@@ -120,10 +120,13 @@ class FhirBundleIT extends MemberApiTestBase {
     @Test
     void concurrentTransactionsWithTheSameConditionCreateOneResource() throws Exception {
         String patient = urn();
-        assertThat(statuses(await(send(bundle("batch", post(patient, person("Racing"))))))).containsExactly("201 Created");
+        assertThat(statuses(await(send(bundle("batch", post(patient, person("Racing")))))))
+                .containsExactly("201 Created");
         List<Future<HttpResponse<Buffer>>> sent = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
-            JsonObject entry = post(urn(), condition("Patient/" + patient.substring(9))
+            JsonObject entry = post(
+                    urn(),
+                    condition("Patient/" + patient.substring(9))
                             .put("identifier", new JsonArray().add(json("{system: 'urn:problem', value: 'race'}"))));
             entry.getJsonObject("request").put("ifNoneExist", "identifier=urn:problem|race");
             sent.add(send(bundle("transaction", entry)));

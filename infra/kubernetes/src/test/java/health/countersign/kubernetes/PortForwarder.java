@@ -42,7 +42,7 @@ record PortForwarder(ManagedProcess forward, Map<String, Integer> ports) impleme
                 .formatted(cluster.namespace(), pairs);
         ManagedProcess forward =
                 ManagedProcess.start(new ProcessSpec("gate", List.of("sh", "-c", command), Map.of(), directory));
-        forward.await("listens", TIMEOUT, () -> isListening(free.get(0)));
+        forward.await("started listening", TIMEOUT, () -> isListening(free.get(0)));
         return new PortForwarder(forward, ports);
     }
 

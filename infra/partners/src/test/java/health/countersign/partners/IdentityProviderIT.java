@@ -82,7 +82,7 @@ class IdentityProviderIT {
                 "-p",
                 String.valueOf(port));
         ManagedProcess provider = ManagedProcess.start(new ProcessSpec("provider", command, Map.of(), directory));
-        provider.await("listens", TIMEOUT, () -> provider.logTail(5).contains("OAuth 2 issuer is"));
+        provider.await("started listening", TIMEOUT, () -> provider.logTail(5).contains("OAuth 2 issuer is"));
         return provider;
     }
 

@@ -62,7 +62,7 @@ class ManagedProcessTest {
     void reportsEarlyExitWithLog() {
         ManagedProcess started = start("echo no such database; exit 3");
 
-        assertThatThrownBy(() -> started.await("listens", TIMEOUT, () -> false))
+        assertThatThrownBy(() -> started.await("started listening", TIMEOUT, () -> false))
                 .isInstanceOf(ProcessFailedException.class)
                 .hasMessageContaining("worker exited before it listens")
                 .hasMessageContaining("no such database");

@@ -1,5 +1,6 @@
 package health.countersign.app;
 
+import health.countersign.app.command.Audience;
 import health.countersign.app.command.Countersign;
 import health.countersign.app.command.RootCommand;
 import health.countersign.app.console.CommandFailure;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Entry point of the {@code countersign} program. */
 public final class CountersignMain {
@@ -48,6 +50,8 @@ public final class CountersignMain {
         line.setExecutionExceptionHandler(CommandFailure::report);
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setUsageHelpAutoWidth(true);
+        line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Audience::renderCommands);
         return line;
     }
 }

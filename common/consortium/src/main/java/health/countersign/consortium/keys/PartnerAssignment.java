@@ -174,8 +174,8 @@ public final class PartnerAssignment {
             throw new IllegalArgumentException(member + " cannot be its own partner");
         }
         if (!partners.isEmpty() && !openers.contains(member)) {
-            throw new IllegalArgumentException(member
-                    + " cannot have partners: it may not write the identity section, so it cannot open cards");
+            throw new IllegalArgumentException(
+                    member + " cannot have partners: it may not write the identity section, so it cannot open cards");
         }
     }
 }

@@ -167,7 +167,7 @@ public final class LoadCommand extends ConsoleCommand {
         try {
             return organizations
                     .map(Agreement::trial)
-                    .orElseGet(Agreement::laptop)
+                    .orElseGet(Agreement::localExample)
                     .withLanes(1);
         } catch (IllegalArgumentException invalid) {
             throw CommandFailure.usage("invalid value for --organizations: " + invalid.getMessage());

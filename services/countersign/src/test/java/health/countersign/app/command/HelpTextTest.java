@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.app.CountersignMain;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +84,15 @@ public class HelpTextTest {
     void examplesCanBeCopied(CommandLine command) {
         assertThat(help(command).lines())
                 .contains(command.getCommandSpec().usageMessage().footer());
+    }
+
+    @Test
+    void everyCommandIsListedOnceUnderAnAudience() {
+        List<String> lines = help(program()).lines().toList();
+
+        assertThat(lines).contains("For operators", "For auditors").doesNotContain("Commands");
+        assertThat(program().getSubcommands().keySet())
+                .allSatisfy(name -> assertThat(lines).filteredOn(line -> line.startsWith("  " + name + "  ")).hasSize(1));
     }
 
     private static String help(CommandLine command) {
