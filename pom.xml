@@ -8,7 +8,9 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Countersign: parent</name>
-  <description>One medical record per patient, kept by organizations that need not trust each other.</description>
+  <description>
+    One medical record per patient, shared by organizations that do not have to trust each other.
+  </description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -16,7 +18,7 @@
     </license>
   </licenses>
 
-  <!-- In the order of the arrows: a module may know only what stands above it. -->
+  <!-- In dependency order: a module may depend only on modules above it. -->
   <modules>
     <module>infra/processes</module>
     <module>infra/postgres</module>
@@ -61,20 +63,20 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.lint>-Xlint:all,-processing,-serial,-classfile,-path</java.lint>
-    <!-- No test JVM lives long: what the second compiler gains comes later than it costs. -->
+    <!-- Test JVMs are too short-lived to benefit from the optimizing JIT compiler. -->
     <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
-    <!-- JVMs for a module's unit tests, and for its integration tests; more where all else waits for the module. -->
+    <!-- The number of JVMs for a module's unit and integration tests. Modules on the critical path use more. -->
     <test.forks>1</test.forks>
     <it.forks>1</it.forks>
-    <!-- The integration tests of every build; the profile "campaigns" has all. -->
+    <!-- The integration tests that every build runs. The profile "campaigns" runs all of them. -->
     <it.names>**/MemberIT, **/EventsIT</it.names>
-    <!-- JUnit's tags that are left out: a campaign takes long or wants real parts, see the profile "campaigns". -->
+    <!-- The excluded JUnit tags. Campaigns are slow or need external programs; see the profile "campaigns". -->
     <tests.excluded>campaign</tests.excluded>
-    <!-- Jazzer's bug detectors: they rewrite all classes of the JVM, which takes ten seconds in each module. -->
+    <!-- Jazzer's bug detectors instrument all classes of the JVM, which takes ten seconds per module. -->
     <jazzer.hooks>false</jazzer.hooks>
     <!--
-      Only tests that ask for it run beside each other: those that mostly wait. Their class does not ask, or it would run
-      beside other classes.
+      Only test methods that opt in run concurrently; these are the ones that mostly wait. Their classes do not opt in,
+      because they would then run concurrently with other classes.
     -->
     <junit.parameters>
       jazzer.hooks = ${jazzer.hooks}
@@ -146,7 +148,7 @@
 
   <dependencyManagement>
     <dependencies>
-        <!-- our own -->
+        <!-- Countersign's modules -->
         <dependency>
           <groupId>health.countersign</groupId>
           <artifactId>countersign-processes</artifactId>
@@ -378,7 +380,7 @@
           <version>${project.version}</version>
           <type>test-jar</type>
         </dependency>
-        <!-- BOMs: for what two of them name, the first one wins, so Vert.x's stands last -->
+        <!-- BOMs. If two manage the same artifact, the first one wins, so the Vert.x BOM is last. -->
         <dependency>
           <groupId>org.junit</groupId>
           <artifactId>junit-bom</artifactId>
@@ -436,7 +438,7 @@
           <type>pom</type>
           <scope>import</scope>
         </dependency>
-        <!-- attachments; the JDK's HTTP client is enough -->
+        <!-- attachment storage; the JDK's HTTP client is sufficient -->
         <dependency>
           <groupId>software.amazon.awssdk</groupId>
           <artifactId>s3</artifactId>
@@ -461,7 +463,7 @@
           <artifactId>url-connection-client</artifactId>
           <version>${awssdk.version}</version>
         </dependency>
-        <!-- log -->
+        <!-- event log -->
         <dependency>
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka-clients</artifactId>
@@ -558,7 +560,7 @@
           <artifactId>nimbus-jose-jwt</artifactId>
           <version>${nimbus-jose-jwt.version}</version>
         </dependency>
-        <!-- ledger and cryptography; the driver's old libraries are cut off or replaced -->
+        <!-- ledger and cryptography; the driver's outdated dependencies are excluded or replaced -->
         <dependency>
           <groupId>com.bigchaindb</groupId>
           <artifactId>bigchaindb-driver</artifactId>
@@ -644,7 +646,7 @@
           <artifactId>hapi-fhir-structures-r4</artifactId>
           <version>${hapi-fhir.version}</version>
           <exclusions>
-            <!-- nothing is fetched, and the ledger's driver has an older okhttp of another name -->
+            <!-- HAPI downloads nothing, and the BigchainDB driver uses an older OkHttp with other coordinates. -->
             <exclusion>
               <groupId>com.squareup.okhttp3</groupId>
               <artifactId>*</artifactId>
@@ -660,7 +662,7 @@
           <artifactId>hapi-fhir-validation</artifactId>
           <version>${hapi-fhir.version}</version>
           <exclusions>
-            <!-- for servers of terminology, packages from the network and diagrams -->
+            <!-- These are needed only for terminology servers, package downloads and diagrams. -->
             <exclusion>
               <groupId>com.squareup.okhttp3</groupId>
               <artifactId>*</artifactId>
@@ -733,7 +735,7 @@
             </exclusion>
           </exclusions>
         </dependency>
-        <!-- views -->
+        <!-- read models -->
         <dependency>
           <groupId>org.xerial</groupId>
           <artifactId>sqlite-jdbc</artifactId>
@@ -847,7 +849,7 @@
           <version>${playwright.version}</version>
         </dependency>
         <dependency>
-          <!-- Only for the script in it, which looks for what keeps people from using a page. -->
+          <!-- Provides only the script that checks pages for accessibility problems. -->
           <groupId>com.deque.html.axe-core</groupId>
           <artifactId>playwright</artifactId>
           <version>${axe-core.version}</version>
@@ -952,7 +954,9 @@
             <forkCount>${it.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Brokers, ledgers and browsers on a noisy machine: what passes the second time is listed under "Flakes". -->
+            <!--
+              Brokers, ledgers and browsers are flaky under load. A test that passes on retry is listed under "Flakes".
+            -->
             <rerunFailingTestsCount>1</rerunFailingTestsCount>
             <environmentVariables>
               <PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>1</PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>
@@ -1125,8 +1129,8 @@
   <profiles>
     <profile>
       <!--
-        For the inner loop: no formatter, no Checkstyle, no warnings.
-        It has an output directory of its own, so that a full build never takes its classes for checked ones.
+        For quick iteration: no formatter, Checkstyle or warnings. It has its own output directory, so that a full build
+        never mistakes its classes for checked ones.
       -->
       <id>quick</id>
       <properties>
@@ -1163,7 +1167,7 @@
         <it.names>**/*IT</it.names>
         <tests.excluded/>
         <jazzer.hooks>true</jazzer.hooks>
-        <!-- As a plugin of javac, Error Prone would be loaded and warmed up anew for each folder of sources. -->
+        <!-- As a javac plugin, Error Prone would be loaded and warmed up again for each source folder. -->
         <maven.compiler.compilerId>javac-with-errorprone</maven.compiler.compilerId>
       </properties>
       <build>
@@ -1188,7 +1192,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- For the archive of infra/lab, and lists of libraries. The tests are those of "mvn verify". -->
+      <!-- Builds the archive of infra/lab and the bills of materials. It skips the tests, which "mvn verify" runs. -->
       <id>dist</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
@@ -1204,7 +1208,7 @@
                 <dotGitDirectory>${maven.multiModuleProjectDirectory}/.git</dotGitDirectory>
                 <failOnNoGitDirectory>false</failOnNoGitDirectory>
                 <gitDescribe>
-                  <!-- The commit itself, also if there are tags: no tag has a space in its name. -->
+                  <!-- Selects the commit id even if there are tags, because no tag contains a space. -->
                   <match>no tag</match>
                 </gitDescribe>
               </configuration>
@@ -1230,7 +1234,7 @@
                 <appendAssemblyId>false</appendAssemblyId>
                 <attach>false</attach>
                 <tarLongFileMode>posix</tarLongFileMode>
-                <!-- The same archive, whoever makes it. -->
+                <!-- Makes the archive reproducible. -->
                 <overrideUid>0</overrideUid>
                 <overrideGid>0</overrideGid>
                 <overrideUserName>root</overrideUserName>
@@ -1245,7 +1249,7 @@
       </build>
     </profile>
     <profile>
-      <!-- A warning that JDK 17 does not have. -->
+      <!-- Disables a warning that JDK 17 does not have. -->
       <id>newer-jdk</id>
       <activation>
         <jdk>[21,)</jdk>

@@ -13,7 +13,7 @@
   <artifactId>countersign-client</artifactId>
   <name>Countersign: Java client</name>
 
-  <!-- A partner's build does not see the versions that our parent manages, only those of what is named here. -->
+  <!-- A partner's build does not inherit the parent's managed versions, so they are declared here. -->
   <dependencies>
     <dependency>
       <groupId>io.vertx</groupId>

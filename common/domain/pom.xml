@@ -24,7 +24,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Planted defects must be caught by these. -->
+        <!-- infra/defects runs these tests against planted defects. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -34,7 +34,7 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- also where tests are skipped: others name this jar -->
+              <!-- The jar is built even when tests are skipped, because other modules depend on it. -->
               <skip>false</skip>
               <skipIfEmpty>false</skipIfEmpty>
             </configuration>

@@ -43,7 +43,7 @@
       <artifactId>bigchaindb-driver</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- What the driver's builders need to load, in maintained versions. -->
+    <!-- Maintained versions of the libraries that the BigchainDB driver loads. -->
     <dependency>
       <groupId>com.squareup.okhttp3</groupId>
       <artifactId>okhttp</artifactId>
@@ -97,7 +97,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The ledger's vectors and the contract of every Ledger, for other modules' tests. -->
+        <!-- Other modules use the ledger's test vectors and contract tests. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -107,7 +107,7 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- also where tests are skipped: others name this jar -->
+              <!-- The jar is built even when tests are skipped, because other modules depend on it. -->
               <skip>false</skip>
               <skipIfEmpty>false</skipIfEmpty>
             </configuration>

@@ -15,7 +15,7 @@
 
   <properties>
     <test.forks>2</test.forks>
-    <!-- They run in infra/integration, so that dependent modules do not wait for them. -->
+    <!-- The integration tests run in infra/integration, so that dependent modules do not wait for them. -->
     <skipITs>true</skipITs>
   </properties>
 
@@ -96,7 +96,7 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- also where tests are skipped: others name this jar -->
+              <!-- The jar is built even when tests are skipped, because other modules depend on it. -->
               <skip>false</skip>
               <skipIfEmpty>false</skipIfEmpty>
               <excludes>

@@ -14,7 +14,7 @@
   <name>Countersign: member server and record page</name>
 
   <properties>
-    <!-- They run in infra/integration, so that dependent modules do not wait for them. -->
+    <!-- The integration tests run in infra/integration, so that dependent modules do not wait for them. -->
     <skipITs>true</skipITs>
   </properties>
 
@@ -140,7 +140,7 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- also where tests are skipped: others name this jar -->
+              <!-- The jar is built even when tests are skipped, because other modules depend on it. -->
               <skip>false</skip>
               <skipIfEmpty>false</skipIfEmpty>
               <excludes>

@@ -14,7 +14,7 @@
   <name>Countersign: architecture tests</name>
 
   <properties>
-    <!-- It makes nothing that could be installed. -->
+    <!-- This module has only tests, so there is nothing to install. -->
     <maven.install.skip>true</maven.install.skip>
   </properties>
 

@@ -14,7 +14,7 @@
   <name>Countersign: local BigchainDB network</name>
 
   <properties>
-    <!-- They run in infra/integration: whoever needs this module does not wait for them. -->
+    <!-- The integration tests run in infra/integration, so that dependent modules do not wait for them. -->
     <skipITs>true</skipITs>
   </properties>
 
@@ -54,7 +54,7 @@
       <artifactId>countersign-embedded</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The driver, with what it needs in maintained versions. -->
+    <!-- The BigchainDB driver, with maintained versions of its dependencies. -->
     <dependency>
       <groupId>com.bigchaindb</groupId>
       <artifactId>bigchaindb-driver</artifactId>
@@ -90,7 +90,7 @@
   <build>
     <resources>
       <resource>
-        <!-- What a node is made of, so that the program can make one from its jar alone. -->
+        <!-- The node's files are packaged, so that the program can install a node from its jar alone. -->
         <directory>node</directory>
         <targetPath>health/countersign/bigchaindb/node</targetPath>
         <includes>
@@ -104,7 +104,7 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- The contract of a ledger's nodes, for nodes that are started elsewhere. -->
+        <!-- Other modules run the contract tests against the ledger nodes that they start. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -114,7 +114,7 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- also where tests are skipped: others name this jar -->
+              <!-- The jar is built even when tests are skipped, because other modules depend on it. -->
               <skip>false</skip>
               <skipIfEmpty>false</skipIfEmpty>
               <excludes>

@@ -2,8 +2,8 @@
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN"
   "https://checkstyle.org/dtds/configuration_1_3.dtd">
 <!--
-  Size budgets. They are hard limits: CONTRIBUTING.md says which sizes to stay near, which are smaller.
-  Layout is the formatter's business, bugs are Error Prone's, arrows between modules are infra/architecture's.
+  Hard size limits. CONTRIBUTING.md recommends smaller sizes. The formatter checks layout, Error Prone finds bugs, and
+  infra/architecture checks the dependencies between modules.
 -->
 <module name="Checker">
   <property name="charset" value="UTF-8"/>
@@ -27,7 +27,7 @@
       <property name="max" value="6"/>
       <property name="ignoreOverriddenMethods" value="true"/>
     </module>
-    <!-- A record may have more components, and keeps its constructor when it gets another. -->
+    <!-- A record may have more components, and may keep its old constructor when it gains one. -->
     <module name="SuppressionXpathSingleFilter">
       <property name="checks" value="ParameterNumber"/>
       <property name="query" value="//RECORD_DEF/OBJBLOCK/CTOR_DEF//*"/>
@@ -60,7 +60,7 @@
     <module name="MissingJavadocType">
       <property name="scope" value="public"/>
     </module>
-    <!-- One sentence per public top-level type; what is nested may be explained by what it is nested in. -->
+    <!-- Each public top-level type needs a Javadoc sentence. Nested types may rely on that of their outer type. -->
     <module name="SuppressionXpathSingleFilter">
       <property name="checks" value="MissingJavadocType"/>
       <property name="query" value="//OBJBLOCK//*"/>

@@ -14,7 +14,7 @@
   <name>Countersign: container tests</name>
 
   <properties>
-    <!-- It makes nothing that could be installed. -->
+    <!-- This module has only tests, so there is nothing to install. -->
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
@@ -25,7 +25,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Nothing of it is used: two consortiums that start beside each other are not ready in time on two cores. -->
+      <!-- Only orders the build: two consortiums that start at the same time time out on two cores. -->
       <groupId>health.countersign</groupId>
       <artifactId>countersign-partners</artifactId>
       <version>${project.version}</version>
@@ -87,7 +87,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <environmentVariables>
-            <!-- Its image cannot be had where nothing is pulled; the tests end what they start. -->
+            <!-- The Ryuk image is unavailable without a registry. The tests stop their own containers. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
             <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
           </environmentVariables>

@@ -14,9 +14,9 @@
   <name>Countersign: planted defect tests</name>
 
   <properties>
-    <!-- It makes nothing that could be installed. -->
+    <!-- This module has only tests, so there is nothing to install. -->
     <maven.install.skip>true</maven.install.skip>
-    <!-- The tests change classes of the JVM that they run in. -->
+    <!-- The tests redefine classes in their own JVM. -->
     <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading</argLine>
   </properties>
 
@@ -36,7 +36,7 @@
       <artifactId>countersign-notification</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The tests that must catch what is planted, and what they stand on. -->
+    <!-- The tests that must catch the planted defects, and their dependencies. -->
     <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-domain</artifactId>

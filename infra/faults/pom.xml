@@ -50,7 +50,7 @@
     <finalName>countersign-faults</finalName>
     <resources>
       <resource>
-        <!-- The verifier that shares no code with ours judges the signatures. -->
+        <!-- The independent pack verifier checks the signatures. -->
         <directory>../verify</directory>
         <includes>
           <include>Verify.java</include>
@@ -62,7 +62,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- A violation that does not happen again is a violation. -->
+          <!-- An invariant violation fails the build even if a retry would pass. -->
           <rerunFailingTestsCount>0</rerunFailingTestsCount>
         </configuration>
       </plugin>

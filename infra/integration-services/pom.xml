@@ -13,17 +13,17 @@
   <artifactId>countersign-integration-services</artifactId>
   <name>Countersign: integration tests of platform and services</name>
   <description>
-    Runs the integration tests (*IT) of modules that are built early, beside the build of the others. Those of later
-    modules run in infra/integration.
+    Runs the integration tests (*IT) of modules that are built early, in parallel with the build of the others. Those of
+    later modules run in infra/integration.
   </description>
 
   <properties>
-    <!-- It makes nothing that could be installed. -->
+    <!-- This module has only tests, so there is nothing to install. -->
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <dependencies>
-    <!-- The tests that run here. -->
+    <!-- The modules whose tests run here. -->
     <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-platform</artifactId>
@@ -48,7 +48,7 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- What they stand on. -->
+    <!-- The dependencies of those tests. -->
     <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-platform</artifactId>

@@ -13,13 +13,13 @@
   <artifactId>countersign-integration</artifactId>
   <name>Countersign: integration tests</name>
   <description>
-    Runs the integration tests (*IT) of the modules that others need. Maven starts a module when all tests of those that
-    it needs have ended, so in their own modules these tests would run one after the other. Those of modules that are
-    built early run in infra/integration-services.
+    Runs the integration tests (*IT) of modules that other modules depend on. Maven starts a module only when the tests
+    of all its dependencies have finished, so in their own modules these tests would run one after the other. Those of
+    modules that are built early run in infra/integration-services.
   </description>
 
   <properties>
-    <!-- It makes nothing that could be installed. -->
+    <!-- This module has only tests, so there is nothing to install. -->
     <maven.install.skip>true</maven.install.skip>
     <it.forks>3</it.forks>
   </properties>
@@ -31,7 +31,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Nothing of it is used: a fault run is not tried twice, so it has the processors before these tests. -->
+      <!-- Only orders the build: fault tests are never retried, so they run first and have the processors alone. -->
       <groupId>health.countersign</groupId>
       <artifactId>countersign-faults</artifactId>
       <version>${project.version}</version>
@@ -44,7 +44,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The tests that run here. -->
+    <!-- The modules whose tests run here. -->
     <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-store</artifactId>
@@ -81,7 +81,7 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- What they stand on. -->
+    <!-- The dependencies of those tests. -->
     <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-platform</artifactId>

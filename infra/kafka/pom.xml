@@ -14,7 +14,7 @@
   <name>Countersign: local Kafka cluster</name>
 
   <properties>
-    <!-- They run in infra/integration: whoever needs this module does not wait for them. -->
+    <!-- The integration tests run in infra/integration, so that dependent modules do not wait for them. -->
     <skipITs>true</skipITs>
   </properties>
 
@@ -101,7 +101,7 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- also where tests are skipped: others name this jar -->
+              <!-- The jar is built even when tests are skipped, because other modules depend on it. -->
               <skip>false</skip>
               <skipIfEmpty>false</skipIfEmpty>
               <excludes>

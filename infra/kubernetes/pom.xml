@@ -14,7 +14,7 @@
   <name>Countersign: Helm chart tests</name>
 
   <properties>
-    <!-- It makes nothing that could be installed. -->
+    <!-- This module has only tests, so there is nothing to install. -->
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
@@ -25,7 +25,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Nothing of it is used: an installation and a consortium in containers each want the whole machine. -->
+      <!-- Only orders the build: the Kubernetes tests and the container tests each need the whole machine. -->
       <groupId>health.countersign</groupId>
       <artifactId>countersign-containers</artifactId>
       <version>${project.version}</version>

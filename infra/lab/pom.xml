@@ -13,11 +13,11 @@
   <artifactId>countersign-lab</artifactId>
   <name>Countersign: local consortium, demo and load generator</name>
   <description>
-    Raises, tries and measures a consortium on one machine, and adds the commands for it to those of the product.
+    Starts, tests and measures a consortium on one machine, and adds the commands for this to those of the product.
   </description>
 
   <properties>
-    <!-- They run in infra/integration: whoever needs this module does not wait for them. -->
+    <!-- The integration tests run in infra/integration, so that dependent modules do not wait for them. -->
     <skipITs>true</skipITs>
   </properties>
 
@@ -129,7 +129,7 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- also where tests are skipped: others name this jar -->
+              <!-- The jar is built even when tests are skipped, because other modules depend on it. -->
               <skip>false</skip>
               <skipIfEmpty>false</skipIfEmpty>
             </configuration>
@@ -158,10 +158,10 @@
 
   <profiles>
     <profile>
-      <!-- One archive of the program that runs anywhere with Java: src/archive. -->
+      <!-- Builds the archive that needs only Java to run; see src/archive. -->
       <id>dist</id>
       <properties>
-        <!-- Where there is no git repository. -->
+        <!-- The fallback outside a git repository. -->
         <git.commit.id.describe/>
       </properties>
       <build>

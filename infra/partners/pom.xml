@@ -14,7 +14,7 @@
   <name>Countersign: tests with third-party clients</name>
 
   <properties>
-    <!-- It makes nothing that could be installed. -->
+    <!-- This module has only tests, so there is nothing to install. -->
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
@@ -25,7 +25,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Nothing of it is used: two consortiums that start beside each other are not ready in time on two cores. -->
+      <!-- Only orders the build: two consortiums that start at the same time time out on two cores. -->
       <groupId>health.countersign</groupId>
       <artifactId>countersign-faults</artifactId>
       <version>${project.version}</version>
@@ -85,7 +85,7 @@
               <rules>
                 <bannedDependencies>
                   <includes>
-                    <!-- HAPI's client comes with it, and is tested as it comes. -->
+                    <!-- Provides the HAPI client, which is tested unmodified. -->
                     <include>org.apache.httpcomponents:httpclient</include>
                   </includes>
                 </bannedDependencies>

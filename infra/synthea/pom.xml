@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  Makes the bundled patients. No part of the reactor and without its parent: Synthea brings libraries of its own time,
-  and nothing of ours may depend on them. README.md says how to run it.
+  Generates the bundled patients. It is not part of the build and has no parent, because Synthea needs old libraries
+  that no other module may depend on. README.md explains how to run it.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
   xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">

@@ -15,7 +15,7 @@
 
   <properties>
     <test.forks>2</test.forks>
-    <!-- JVMs for the tests: nothing else is left to do while this module is built. -->
+    <!-- More test JVMs, because no other module is built at the same time. -->
     <forkCount>2</forkCount>
   </properties>
 
@@ -113,7 +113,7 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- also where tests are skipped: others name this jar -->
+              <!-- The jar is built even when tests are skipped, because other modules depend on it. -->
               <skip>false</skip>
               <skipIfEmpty>false</skipIfEmpty>
             </configuration>
@@ -138,7 +138,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- bom.json, the list of these libraries. -->
+        <!-- Writes bom.json, the bill of materials for these libraries. -->
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
       </plugin>

@@ -14,7 +14,7 @@
   <name>Countersign: notification service</name>
 
   <properties>
-    <!-- They run in infra/integration-services: whoever needs this module does not wait for them. -->
+    <!-- The integration tests run in infra/integration-services, so that dependent modules do not wait. -->
     <skipITs>true</skipITs>
   </properties>
 
@@ -99,7 +99,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Planted defects must be caught by these. -->
+        <!-- infra/defects runs these tests against planted defects. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -109,7 +109,7 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- also where tests are skipped: others name this jar -->
+              <!-- The jar is built even when tests are skipped, because other modules depend on it. -->
               <skip>false</skip>
               <skipIfEmpty>false</skipIfEmpty>
               <excludes>

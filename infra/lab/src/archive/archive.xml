@@ -48,7 +48,7 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
-    <!-- With their folders, so that pages find each other. -->
+    <!-- The pages keep their folders, so that the links between them work. -->
     <fileSet>
       <directory>${maven.multiModuleProjectDirectory}</directory>
       <outputDirectory>documentation</outputDirectory>

@@ -6,7 +6,7 @@
     </encoder>
   </appender>
   <logger name="health.countersign" level="INFO"/>
-  <!-- clients warn of every connection that a test cuts -->
+  <!-- Kafka clients log a warning for every connection that a test closes. -->
   <logger name="org.apache.kafka" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="STDERR"/>

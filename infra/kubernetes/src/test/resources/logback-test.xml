@@ -5,7 +5,7 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{1} %msg%n</pattern>
     </encoder>
   </appender>
-  <!-- of every connection that a killed pod takes with it -->
+  <!-- Kafka clients log a warning for every connection of a killed pod. -->
   <logger name="io.vertx" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="STDERR"/>

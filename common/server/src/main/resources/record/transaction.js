@@ -27,7 +27,7 @@ const isSome = (ids) => isAscending(ids) && ids.length > 0;
 const isGroup = (group, own) => Array.isArray(group) && group.length >= 2 && group.length <= MOST_IN_GROUP && new Set(group).size === group.length && group.includes(own);
 const isPair = (tree, flag) => typeof tree?.[flag] === 'boolean' && Object.keys(tree).length === 2;
 
-/** Whether a header has the form that its `v` says: docs/reference/pack-format.md, "A lane". */
+/** Whether a header has the form that its `v` says: docs/reference/pack-format.md, "Verifying a lane". */
 function isHeader({ v, commitment, handover, readers, group, erasure }) {
   const additions = [handover, readers, group, erasure].filter((each) => each !== undefined).length;
   return v === (additions ? 2 : 1) && (handover === undefined || (isPair(handover, 'history') && isSome(handover.parties)))

@@ -137,8 +137,8 @@ public final class BigchainDbNode {
         end(TENDERMINT);
         end(BIGCHAINDB);
         ManagedProcess.find(directory, DATABASE)
-                .ifPresent(database ->
-                        database.await("started listening", START_TIMEOUT, () -> ReadinessProbe.listens(ports.database())));
+                .ifPresent(database -> database.await(
+                        "started listening", START_TIMEOUT, () -> ReadinessProbe.listens(ports.database())));
         PinnedFiles.writeScripts(directory);
         List<String> command = List.of(
                 programs.python().toString(),
@@ -162,7 +162,8 @@ public final class BigchainDbNode {
         if (isAlive(TENDERMINT)) {
             return;
         }
-        process(BIGCHAINDB).await("started listening for Tendermint", START_TIMEOUT, () -> ReadinessProbe.listens(ports.abci()));
+        process(BIGCHAINDB)
+                .await("started listening for Tendermint", START_TIMEOUT, () -> ReadinessProbe.listens(ports.abci()));
         Path home = TendermintHome.of(directory).directory();
         List<String> command = List.of(programs.tendermint().toString(), "node", "--home", home.toString());
         ManagedProcess.start(new ProcessSpec(TENDERMINT, command, environment, directory));
@@ -180,8 +181,7 @@ public final class BigchainDbNode {
                         timeout,
                         () -> ReadinessProbe.responds(rpc().resolve("/status"), "{"));
         URI validators = api().resolve("/api/v1/validators");
-        process(BIGCHAINDB)
-                .await("loaded its validators", timeout, () -> ReadinessProbe.responds(validators, "[{"));
+        process(BIGCHAINDB).await("loaded its validators", timeout, () -> ReadinessProbe.responds(validators, "[{"));
     }
 
     /** Stops the processes gracefully, dependents first, and waits until they have exited. */

@@ -6,7 +6,7 @@
     </encoder>
   </appender>
   <logger name="health.countersign" level="INFO"/>
-  <!-- warn of every start and of every stop -->
+  <!-- These loggers warn about every start and stop. -->
   <logger name="org.apache.kafka.clients.NetworkClient" level="ERROR"/>
   <logger name="org.apache.kafka.controller.QuorumController" level="ERROR"/>
   <root level="WARN">

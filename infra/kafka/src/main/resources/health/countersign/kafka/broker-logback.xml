@@ -5,12 +5,12 @@
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS} %-5level %logger{1} %msg%n</pattern>
     </encoder>
   </appender>
-  <!-- who was refused: by the list of rights, or already by its certificate -->
+  <!-- Logs the clients that were denied by an ACL or because of their certificate. -->
   <logger name="kafka.authorizer.logger" level="INFO"/>
   <logger name="org.apache.kafka.common.network.Selector" level="INFO"/>
-  <!-- says once that the broker serves -->
+  <!-- Logs once that the broker has started. -->
   <logger name="kafka.server.KafkaRaftServer" level="INFO"/>
-  <!-- warn of every start and of every stop -->
+  <!-- These loggers warn about every start and stop. -->
   <logger name="org.apache.kafka.clients.NetworkClient" level="ERROR"/>
   <logger name="org.apache.kafka.controller.QuorumController" level="ERROR"/>
   <root level="WARN">

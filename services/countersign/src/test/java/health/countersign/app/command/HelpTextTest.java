@@ -92,7 +92,9 @@ public class HelpTextTest {
 
         assertThat(lines).contains("For operators", "For auditors").doesNotContain("Commands");
         assertThat(program().getSubcommands().keySet())
-                .allSatisfy(name -> assertThat(lines).filteredOn(line -> line.startsWith("  " + name + "  ")).hasSize(1));
+                .allSatisfy(name -> assertThat(lines)
+                        .filteredOn(line -> line.startsWith("  " + name + "  "))
+                        .hasSize(1));
     }
 
     private static String help(CommandLine command) {
