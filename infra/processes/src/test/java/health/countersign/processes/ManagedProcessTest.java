@@ -64,7 +64,7 @@ class ManagedProcessTest {
 
         assertThatThrownBy(() -> started.await("started listening", TIMEOUT, () -> false))
                 .isInstanceOf(ProcessFailedException.class)
-                .hasMessageContaining("worker exited before it listens")
+                .hasMessageContaining("worker exited before it started listening")
                 .hasMessageContaining("no such database");
     }
 

@@ -92,7 +92,7 @@ public final class MakePatients {
             Bundle best = left.stream()
                     .max(Comparator.comparingLong((Bundle bundle) -> bundle.adds(types))
                             .thenComparing(bundle -> Math.abs(bundle.size() - share), Comparator.reverseOrder()))
-                    .orElseThrow(() -> new IllegalStateException("too few suitable patients to select from; generate more patients"));
+                    .orElseThrow(() -> new IllegalStateException("too few suitable patients; generate more"));
             chosen.add(best);
             left.remove(best);
             types.addAll(best.types());

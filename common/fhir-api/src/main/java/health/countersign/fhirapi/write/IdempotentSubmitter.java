@@ -65,7 +65,7 @@ final class IdempotentSubmitter {
      * Submits one change for each group, all atomically, or joins the change of an identical earlier request. The
      * future fails only for an internal error.
      *
-     * @param round the number of earlier rounds of resubmission; it distinguishes a resubmission from a repeated request
+     * @param round the number of earlier rounds of resubmission; it tells a resubmission from a repeated request
      */
     Future<SubmitResult> submit(List<List<Integer>> groups, int round) {
         List<Integer> indexes = groups.stream().flatMap(List::stream).toList();

@@ -131,15 +131,17 @@ public final class Problems {
                         "Unsupported media type",
                         "The Content-Type must be application/json.");
             case 503 -> unavailable("Try again later.");
-            case 504 ->
-                new ProblemException(
-                                504,
-                                "timeout",
-                                "Timeout",
-                                "The request timed out, but may have taken effect."
-                                        + " Check its outcome before you retry.")
-                        .asRetryable();
+            case 504 -> timeout();
             default -> internal().exception();
         };
+    }
+
+    private static ProblemException timeout() {
+        return new ProblemException(
+                        504,
+                        "timeout",
+                        "Timeout",
+                        "The request timed out, but may have taken effect." + " Check its outcome before you retry.")
+                .asRetryable();
     }
 }

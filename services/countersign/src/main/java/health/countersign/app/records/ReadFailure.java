@@ -12,7 +12,10 @@ public record ReadFailure(String file, int line, int column, String cause) {
         return new ReadFailure(file, 0, 0, cause);
     }
 
-    /** Formats the failure, for example {@code patient.json, line 3, column 14: trailing comma before a closing bracket}. */
+    /**
+     * Formats the failure, for example {@code patient.json, line 3, column 14: trailing comma before a closing
+     * bracket}.
+     */
     public String text() {
         return line == 0 ? file + ": " + cause : "%s, line %d, column %d: %s".formatted(file, line, column, cause);
     }

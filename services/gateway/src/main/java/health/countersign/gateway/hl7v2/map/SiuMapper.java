@@ -22,18 +22,7 @@ final class SiuMapper {
     private SiuMapper() {}
 
     static ResourceUpdate of(MappingContext context, SegmentGroup group) {
-        Segment sch = group.required("SCH");
-        Identifiers identifiers = context.identifiers();
-        List<ObjectNode> numbers = Stream.of(
-                        identifiers.fromEi(sch.first(1), "PLAC"), identifiers.fromEi(sch.first(2), "FILL"))
-                .filter(number -> !number.isEmpty())
-                .toList();
-        if (numbers.isEmpty()) {
-            throw new InvalidMessageException(
-                    Hl7Error.Code.MISSING,
-                    sch.location(1),
-                    "The appointment has neither a placer ID (SCH-1) nor a filler ID (SCH-2).");
-        }
+        List<ObjectNode> numbers = appointmentIds(context, group);
         ObjectNode mapped =
                 context.fill(new ResourceUpdate("Appointment", ""), group).create();
         ResourceUpdate entry = new ResourceUpdate(
@@ -63,6 +52,22 @@ final class SiuMapper {
                                 : Stream.concat(Stream.of(participant(ResourceUpdate.patient())), others.stream())
                                         .toList())
                 .setIfAbsent(PARTICIPANT, List.of(participant(ResourceUpdate.patient())));
+    }
+
+    private static List<ObjectNode> appointmentIds(MappingContext context, SegmentGroup group) {
+        Segment sch = group.required("SCH");
+        Identifiers identifiers = context.identifiers();
+        List<ObjectNode> numbers = Stream.of(
+                        identifiers.fromEi(sch.first(1), "PLAC"), identifiers.fromEi(sch.first(2), "FILL"))
+                .filter(number -> !number.isEmpty())
+                .toList();
+        if (numbers.isEmpty()) {
+            throw new InvalidMessageException(
+                    Hl7Error.Code.MISSING,
+                    sch.location(1),
+                    "The appointment has neither a placer ID (SCH-1) nor a filler ID (SCH-2).");
+        }
+        return numbers;
     }
 
     private static List<ObjectNode> otherParticipants(MappingContext context, SegmentGroup group) {
