@@ -1,7 +1,7 @@
 # The laptop consortium on a backbone as a consortium runs it: three brokers, four ledger nodes, PostgreSQL, and the
 # five organizations, each with its own folder and nothing else.
 #
-#   infra/images/build all                         where nothing can be pulled
+#   infra/images/build all                         builds the images; see infra/images/README.md to use no registry
 #   docker compose -f infra/compose.yaml up -d     or docker-compose, 1.29 or newer
 #   ./countersign submit --dir infra/consortium    as with a consortium in one process
 #   infra/try-compose                              raises it, has a claim committed, takes it down

@@ -18,7 +18,7 @@ spec:
       enableServiceLinks: false # the broker takes every variable KAFKA_… for a setting
       containers:
         - name: kafka
-          image: apache/kafka:4.3.1
+          image: countersign/kafka:4.3.1
           imagePullPolicy: IfNotPresent
           env:
             - {name: KAFKA_HEAP_OPTS, value: "-Xmx512m -XX:TieredStopAtLevel=1"}
@@ -81,7 +81,7 @@ spec:
       enableServiceLinks: false
       containers:
         - name: postgres
-          image: postgres:15
+          image: countersign/postgres:15
           imagePullPolicy: IfNotPresent
           env:
             - {name: POSTGRES_USER, value: hospital}

@@ -29,6 +29,7 @@ import org.testcontainers.containers.Network;
 import org.testcontainers.kafka.KafkaContainer;
 import org.testcontainers.lifecycle.Startable;
 import org.testcontainers.lifecycle.Startables;
+import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
 /** A consortium in which each component is a container, all on one network. */
@@ -40,7 +41,7 @@ final class ContainerConsortium implements AutoCloseable {
     private final Network network = Network.newNetwork();
     private final LedgerContainer ledger = new LedgerContainer();
     private final KafkaContainer kafka =
-            new KafkaContainer(DockerEngine.KAFKA).withStartupTimeout(DockerEngine.STARTUP_TIMEOUT);
+            new KafkaContainer(DockerImageName.parse(DockerEngine.KAFKA).asCompatibleSubstituteFor("apache/kafka")).withStartupTimeout(DockerEngine.STARTUP_TIMEOUT);
     private final GenericContainer<?> postgres =
             new GenericContainer<>(DockerEngine.POSTGRES).withStartupTimeout(DockerEngine.STARTUP_TIMEOUT);
     private final List<Startable> started = new ArrayList<>();

@@ -9,8 +9,8 @@ import org.testcontainers.DockerClientFactory;
 
 /** Access to the local Docker engine, if there is one, and the names of the required images. */
 final class DockerEngine {
-    static final String KAFKA = "apache/kafka:4.3.1";
-    static final String POSTGRES = "postgres:15";
+    static final String KAFKA = "countersign/kafka:4.3.1";
+    static final String POSTGRES = "countersign/postgres:15";
     static final String LEDGER = "countersign/bigchaindb:2.2.2";
 
     /** The startup timeout of a container, which allows for a machine that is busy with other containers. */
