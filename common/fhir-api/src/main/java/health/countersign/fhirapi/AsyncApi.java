@@ -85,8 +85,8 @@ record AsyncApi(StoreExecutor store, FhirRequestParser requests, FhirWriter writ
     private Future<ApiResponse> response(RoutingContext context, Caller caller, ChangeOutcome outcome) {
         String baseUrl = requests.baseUrl(context);
         if (outcome instanceof ChangeOutcome.Undecided undecided) {
-            String progress =
-                    "%d of %d answers".formatted(undecided.answers(), undecided.answers() + undecided.awaited());
+            int reviewers = undecided.answers() + undecided.awaited();
+            String progress = "%d of %d reviewers have responded".formatted(undecided.answers(), reviewers);
             return Future.succeededFuture(
                     new ApiResponse(202, Map.of("x-progress", progress, "retry-after", "2"), Buffer.buffer()));
         }

@@ -34,16 +34,22 @@ public final class MalformedJsonException extends RuntimeException {
     private final long offset;
 
     MalformedJsonException(Reason reason, long offset) {
-        super("%s (at character %d)".formatted(reason.description, offset));
+        super(message(reason, offset));
         this.reason = reason;
         this.offset = offset;
+    }
+
+    private static String message(Reason reason, long offset) {
+        return reason == Reason.TOO_LONG
+                ? "%s (the limit is %d bytes)".formatted(reason.description, offset)
+                : "%s (at character %d)".formatted(reason.description, offset);
     }
 
     public Reason reason() {
         return reason;
     }
 
-    /** Returns the offset of the error in characters, or in bytes if the input is not valid UTF-8. */
+    /** Returns the offset of the error in characters, or in bytes if the input is too large or not valid UTF-8. */
     public long offset() {
         return offset;
     }

@@ -131,6 +131,7 @@ class StrictJsonTest {
                 catchThrowableOfType(MalformedJsonException.class, () -> StrictJson.read(tooLong, LIMITS));
 
         assertThat(refused.reason()).isEqualTo(Reason.TOO_LONG);
+        assertThat(refused.getMessage()).endsWith("(the limit is " + LIMITS.bytes() + " bytes)");
     }
 
     @Test

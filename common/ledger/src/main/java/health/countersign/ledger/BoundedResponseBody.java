@@ -19,7 +19,8 @@ public final class BoundedResponseBody implements BodyStream<Buffer> {
     private final long maxNanos;
     private final long startNanos = System.nanoTime();
 
-    private boolean limitExceeded;
+    private boolean tooLarge;
+    private boolean timedOut;
 
     private BoundedResponseBody(int maxBytes, Duration maxDuration) {
         this.maxBytes = maxBytes;
@@ -43,8 +44,9 @@ public final class BoundedResponseBody implements BodyStream<Buffer> {
 
     @Override
     public Future<Void> write(Buffer part) {
-        limitExceeded |= received.length() + part.length() > maxBytes || System.nanoTime() - startNanos > maxNanos;
-        if (!limitExceeded) {
+        tooLarge |= received.length() + part.length() > maxBytes;
+        timedOut |= System.nanoTime() - startNanos > maxNanos;
+        if (!limitExceeded()) {
             received.appendBuffer(part);
         }
         return Future.succeededFuture();
@@ -52,8 +54,11 @@ public final class BoundedResponseBody implements BodyStream<Buffer> {
 
     @Override
     public Future<Void> end() {
-        if (limitExceeded) {
-            result.tryFail("a ledger node's response exceeded the limit of %d bytes or timed out".formatted(maxBytes));
+        if (tooLarge) {
+            result.tryFail("a ledger node's response exceeded the limit of %d bytes".formatted(maxBytes));
+        } else if (timedOut) {
+            long millis = Duration.ofNanos(maxNanos).toMillis();
+            result.tryFail("a ledger node's response timed out after %d ms".formatted(millis));
         } else {
             result.tryComplete(received);
         }
@@ -77,11 +82,15 @@ public final class BoundedResponseBody implements BodyStream<Buffer> {
 
     @Override
     public boolean writeQueueFull() {
-        return limitExceeded;
+        return limitExceeded();
     }
 
     @Override
     public BoundedResponseBody drainHandler(Handler<Void> handler) {
         return this;
+    }
+
+    private boolean limitExceeded() {
+        return tooLarge || timedOut;
     }
 }

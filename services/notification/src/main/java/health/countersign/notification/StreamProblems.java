@@ -12,9 +12,12 @@ import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.RequestViolation;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Maps the failures that prevent a subscription from starting to problem responses. */
 record StreamProblems(CursorCodec cursors) {
+    /** The JSON pointers of errors in the structure of a request. All other pointers refer to a filter value. */
+    private static final Set<String> REQUEST_POINTERS = Set.of("", "/type", "/id", "/window", "/cursor", "/filter");
 
     /**
      * Returns the problem for a failure. For an expired cursor, it includes the oldest cursor that is still usable.
@@ -54,7 +57,8 @@ record StreamProblems(CursorCodec cursors) {
                     "This cursor was not issued for this stream. Use the cursor 'now' or 'start' instead.");
         }
         if (failure instanceof MalformedException malformed) {
-            return Problem.of(400, "filter-unsatisfiable", "Filter cannot match", malformed.getMessage())
+            String title = REQUEST_POINTERS.contains(malformed.pointer()) ? "Invalid request" : "Filter cannot match";
+            return Problem.of(400, "filter-unsatisfiable", title, malformed.getMessage())
                     .with(List.of(new RequestViolation(malformed.pointer(), "filter")));
         }
         if (failure instanceof MalformedJsonException) {

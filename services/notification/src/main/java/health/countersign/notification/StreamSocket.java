@@ -59,15 +59,13 @@ final class StreamSocket {
     }
 
     void subscribe(String id, Subscription.Request request, Optional<Long> window) {
-        if (sinks.containsKey(id) || sinks.size() >= MAX_SUBSCRIPTIONS) {
-            refuse(
-                    id,
-                    Problem.of(
-                            409,
-                            "subscription-taken",
-                            "Cannot open subscription",
-                            "This subscription id is already in use, or the connection has reached its"
-                                    + " limit of 32 subscriptions."));
+        if (sinks.containsKey(id)) {
+            refuse(id, cannotSubscribe("This subscription id is already in use on this connection."));
+            return;
+        }
+        if (sinks.size() >= MAX_SUBSCRIPTIONS) {
+            String detail = "This connection has reached its limit of " + MAX_SUBSCRIPTIONS + " subscriptions.";
+            refuse(id, cannotSubscribe(detail));
             return;
         }
         WebSocketSink sink = new WebSocketSink(this, id, window);
@@ -85,6 +83,10 @@ final class StreamSocket {
                 close(CloseCode.EXPIRED, "cursor-expired");
             }
         });
+    }
+
+    private static Problem cannotSubscribe(String detail) {
+        return Problem.of(409, "subscription-taken", "Cannot open subscription", detail);
     }
 
     void refuse(String id, Problem problem) {
@@ -142,8 +144,11 @@ final class StreamSocket {
 
     private void ack(String id, Object cursor) {
         WebSocketSink sink = sinks.get(id);
-        if (sink == null || !(cursor instanceof String text)) {
-            throw new MalformedException("/cursor", "expected the cursor of an open subscription");
+        if (sink == null) {
+            throw new MalformedException("/id", "expected the id of an open subscription");
+        }
+        if (!(cursor instanceof String text)) {
+            throw new MalformedException("/cursor", "expected a string");
         }
         sink.ack(streams.cursors().decode(subscriber, text).sequence());
     }

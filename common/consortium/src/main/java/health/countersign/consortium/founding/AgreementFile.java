@@ -33,11 +33,8 @@ public final class AgreementFile {
     public static Agreement read(Path file) {
         try {
             return new AgreementFile(file).agreement(PublicFiles.tree(file));
-        } catch (MalformedException malformed) {
-            throw new FoundingException(
-                    "%s at %s: %s".formatted(file, malformed.pointer(), malformed.getMessage()), malformed);
-        } catch (MalformedJsonException notJson) {
-            throw new FoundingException("%s: %s".formatted(file, notJson.getMessage()), notJson);
+        } catch (MalformedException | MalformedJsonException malformed) {
+            throw new FoundingException("%s: %s".formatted(file, malformed.getMessage()), malformed);
         }
     }
 

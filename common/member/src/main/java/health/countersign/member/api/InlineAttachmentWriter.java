@@ -18,7 +18,7 @@ import java.util.List;
  */
 public record InlineAttachmentWriter(AttachmentFiles files, boolean keepsReferences) {
     private static final String MISSING =
-            "199 - \"This service has not fetched an attachment yet: its data is missing\"";
+            "199 - \"Attachment data is missing because this service has not fetched the file yet\"";
 
     /**
      * Sends the response. It gets a {@code Warning} header if any inline data cannot be restored.

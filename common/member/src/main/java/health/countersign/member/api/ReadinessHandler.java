@@ -11,6 +11,8 @@ import io.vertx.ext.web.RoutingContext;
  */
 public record ReadinessHandler(ReadModelReadiness readiness) implements Handler<RoutingContext> {
     private static final String BEHIND = ReadinessHandler.class.getName();
+    private static final String STALE_WARNING =
+            "110 - \"This response may be out of date because the event log or the ledger is unavailable\"";
 
     /** Returns whether the response to this request may be stale, which the response must then indicate. */
     public static boolean isBehind(RoutingContext context) {
@@ -30,8 +32,7 @@ public record ReadinessHandler(ReadModelReadiness readiness) implements Handler<
                         .asRetryable();
             case BEHIND -> {
                 context.put(BEHIND, true);
-                context.response()
-                        .putHeader("warning", "110 - \"The event log or the ledger is away: this may be out of date\"");
+                context.response().putHeader("warning", STALE_WARNING);
                 context.next();
             }
             case CURRENT -> context.next();

@@ -50,8 +50,8 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
                     422,
                     "amendment-missing",
                     "Protocol feature not enabled",
-                    "This operation requires a protocol feature that the consortium has not enabled yet."
-                            + " The consortium's first amendment enables it.");
+                    "This operation requires the protocol feature '" + feature.wire()
+                            + "', which the consortium has not enabled yet. Its first amendment enables the feature.");
         }
     }
 

@@ -178,9 +178,16 @@ public final class SubmissionReader {
                 throw new MalformedException("/bases", "'bases' must be an object");
             }
             map.forEach((name, base) ->
-                    bases.put((String) name, Optional.ofNullable(base).map(id -> new ChangeId(text(id, "bases")))));
+                    bases.put((String) name, Optional.ofNullable(base).map(SubmissionReader::baseId)));
         });
         return bases;
+    }
+
+    private static ChangeId baseId(Object tree) {
+        if (tree instanceof String id) {
+            return new ChangeId(id);
+        }
+        throw new MalformedException("/bases", "each value in 'bases' must be a change id or null");
     }
 
     private Duration deadline() {
@@ -229,6 +236,13 @@ public final class SubmissionReader {
     }
 
     private static List<String> texts(Object tree, String name) {
-        return list(tree, name).stream().map(item -> text(item, name)).toList();
+        return list(tree, name).stream().map(item -> element(item, name)).toList();
+    }
+
+    private static String element(Object item, String name) {
+        if (item instanceof String text) {
+            return text;
+        }
+        throw new MalformedException("/" + name, "each element of '" + name + "' must be a string");
     }
 }

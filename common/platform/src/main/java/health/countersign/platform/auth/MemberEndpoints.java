@@ -88,8 +88,8 @@ public final class MemberEndpoints {
             LOG.atWarn()
                     .addKeyValue("version", amendment.version())
                     .addKeyValue("organization", contact.organization())
-                    .addKeyValue("address", address.isPresent() ? "taken" : "ignored")
-                    .addKeyValue("tokenKeys", found.isPresent() ? "taken" : "ignored")
+                    .addKeyValue("address", address.isPresent() ? "applied" : "ignored")
+                    .addKeyValue("tokenKeys", found.isPresent() ? "applied" : "ignored")
                     .log("ignored a missing or invalid service URL or token key set in an amendment;"
                             + " the previous value stays in use");
         }

@@ -30,7 +30,7 @@ public record AccessDenial(String sentence) {
         Optional<AuthorizationException> unauthorized = findCause(failure, AuthorizationException.class);
         if (unauthorized.isPresent()) {
             return Optional.of(new AccessDenial(
-                    ("Kafka denied %s access to %s: the consortium's operator has not granted the required ACL")
+                    "Kafka denied %s access to %s: the consortium's operator has not granted the required ACL"
                             .formatted(subject(ClientCertificate.of(settings)), resource(unauthorized.get()))));
         }
         return findCause(failure, TimeoutException.class)
@@ -47,14 +47,15 @@ public record AccessDenial(String sentence) {
                 .distinct()
                 .collect(Collectors.joining(": "));
         String own = certificate
-                .map(known -> known.isExpired()
-                        ? expiryMessage(known)
-                        : ("the client certificate is %s, valid until %s;"
-                                                + " check that the brokers trust its issuer and that")
-                                        .formatted(known.subject(), known.expires())
-                                + " this client trusts the issuer of their certificates")
+                .map(known -> known.isExpired() ? expiryMessage(known) : trustMessage(known))
                 .orElse("the client certificate is missing or unreadable");
         return "Kafka authentication failed (%s): %s".formatted(cause, own);
+    }
+
+    private static String trustMessage(ClientCertificate own) {
+        return "the client certificate is %s, valid until %s;".formatted(own.subject(), own.expires())
+                + " check that the brokers trust its issuer"
+                + " and that this client trusts the issuer of their certificates";
     }
 
     private static String expiryMessage(ClientCertificate own) {

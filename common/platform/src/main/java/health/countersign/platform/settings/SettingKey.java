@@ -40,6 +40,6 @@ record SettingKey(List<String> path) {
     /** Returns the name that error messages use for this setting. */
     @Override
     public String toString() {
-        return path.isEmpty() ? "the settings" : "'" + inFile() + "' (" + variable() + ")";
+        return path.isEmpty() ? "the configuration" : "'" + inFile() + "' (" + variable() + ")";
     }
 }

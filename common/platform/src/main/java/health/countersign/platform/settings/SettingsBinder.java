@@ -16,12 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Builds records from a settings source, one component at a time. It collects all problems instead of stopping at the
  * first.
  */
 final class SettingsBinder {
+    /** Matches the start of a message that continues a sentence whose subject is the key. */
+    private static final Pattern LEADING_VERB = Pattern.compile("(?:must|has|can|allows|lists|requires) ");
+
     private final SettingsSource source;
     private final List<String> problems = new ArrayList<>();
 
@@ -62,7 +66,9 @@ final class SettingsBinder {
             constructor.setAccessible(true);
             return Optional.of(constructor.newInstance(values));
         } catch (InvocationTargetException e) {
-            return problem(key, String.valueOf(e.getCause().getMessage()));
+            String message = String.valueOf(e.getCause().getMessage());
+            problems.add(key + (LEADING_VERB.matcher(message).lookingAt() ? " " : ": ") + message);
+            return Optional.empty();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot instantiate the settings record " + type, e);
         }

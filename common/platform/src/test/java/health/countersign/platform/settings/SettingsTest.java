@@ -71,6 +71,14 @@ class SettingsTest {
     }
 
     @Test
+    void separatesKeyFromMessageThatHasItsOwnSubject() {
+        SettingsException invalid =
+                catchThrowableOfType(SettingsException.class, () -> Settings.of(Door.class, Map.of("port", -1)));
+
+        assertThat(invalid.problems()).containsExactly("the configuration: 'port' must not be negative");
+    }
+
+    @Test
     void environmentOverridesFile() throws Exception {
         Clinic clinic = read(
                 FILE,

@@ -144,7 +144,7 @@ public final class ClusterCommand extends CommandGroup {
             console.line("%-24s %-8s %s"
                     .formatted(
                             processStatus.name(),
-                            processStatus.running() ? "runs" : "is down",
+                            processStatus.running() ? "running" : "down",
                             processStatus.address()));
         }
     }

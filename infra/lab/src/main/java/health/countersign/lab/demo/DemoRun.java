@@ -134,11 +134,11 @@ public final class DemoRun {
                     clients, roles, log, new MessageForger(clients, WallClock.system()), observer, victim);
             return attacks.run(context, (attack, result) -> {
                 console.line("  %-11s %s".formatted(result.blocked() ? "blocked" : "NOT BLOCKED", attack.name()));
-                console.line("              tried: " + attack.description());
+                console.line("              tried:    " + attack.description());
                 if (!result.blocked()) {
-                    console.line("              must:  " + attack.expectation());
+                    console.line("              expected: " + attack.expectation());
                 }
-                console.line("              seen:  " + result.reason());
+                console.line("              observed: " + result.reason());
             });
         } finally {
             observer.close().await();

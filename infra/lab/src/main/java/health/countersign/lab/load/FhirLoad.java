@@ -65,7 +65,7 @@ public final class FhirLoad {
         Supplier<Future<?>> create = () -> create(cards.get(chosen.getAsInt()));
         loop(concurrency, settings.warmUp(), change);
         loop(concurrency, settings.warmUp(), create);
-        console.note("warm");
+        console.note("warm-up finished");
         RunResult changes = loop(concurrency, settings.changes() / ROUNDS, change);
         RunResult creates = loop(concurrency, settings.changes() / ROUNDS, create);
         for (int round = 1; round < ROUNDS; round++) {

@@ -56,7 +56,7 @@ public record LoadResult(
         lines.add("submit to delivered  " + measured.delivered());
         lines.add("queue                %s, %,.0f changes pending near the end of the run"
                 .formatted(
-                        measured.backlog().isSteady() ? "held" : "GROWS",
+                        measured.backlog().isSteady() ? "steady" : "GROWING",
                         measured.backlog().finalMean()));
         cpuSeconds.forEach((process, seconds) -> lines.add(
                 "CPU %-16s %.1f s, %.2f s per 1,000 changes".formatted(process, seconds, 1_000 * seconds / confirmed)));

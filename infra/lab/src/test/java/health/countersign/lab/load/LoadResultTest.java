@@ -29,7 +29,7 @@ class LoadResultTest {
 
         assertThat(lines(measured, new ResourceCounters.Counts(10, 10, 9_000)))
                 .anyMatch(line -> line.startsWith("refused"))
-                .anyMatch(line -> line.matches("queue +held, .*"));
+                .anyMatch(line -> line.matches("queue +steady, .*"));
     }
 
     private static Iterable<String> lines(ResourceCounters.Counts activity) {

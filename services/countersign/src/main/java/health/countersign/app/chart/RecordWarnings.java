@@ -11,8 +11,8 @@ record RecordWarnings(PatientChart chart) {
     /** A flag that only describes how this organization reads the card. It does not indicate missing data. */
     private static final String READER_ONLY = "reader-only";
 
-    private static final String VERIFICATION_FAILED =
-            "some changes on the ledger are invalid, because too few organizations signed them";
+    /** The text for a flag that has none of its own, such as a failed verification or a missing attachment. */
+    private static final String DEFAULT_TEXT = "some data is missing here or failed verification";
 
     boolean isEmpty() {
         return flags().isEmpty();
@@ -36,8 +36,6 @@ record RecordWarnings(PatientChart chart) {
     private static Map.Entry<String, String> row(JsonNode flag) {
         return flag.has("message")
                 ? Map.entry("WARNING", text(flag, "message"))
-                : Map.entry(
-                        "THIS IS NOT COMPLETE",
-                        FhirValueFormatter.label("why.", text(flag, "code"), VERIFICATION_FAILED));
+                : Map.entry("THIS IS NOT COMPLETE", FhirValueFormatter.label("why.", text(flag, "code"), DEFAULT_TEXT));
     }
 }

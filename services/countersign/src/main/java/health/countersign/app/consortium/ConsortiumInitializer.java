@@ -94,10 +94,9 @@ public record ConsortiumInitializer(ConsortiumFiles files, Ed25519 ed25519) {
                 .map(copy -> "restore consortium.json from " + copy)
                 .orElse("restore consortium.json if the consortium exists, move these files elsewhere if"
                         + " it does not");
-        throw CommandFailure.usage(
-                "%s has no consortium.json but contains %s, which will not be overwritten; %s, or choose"
-                                .formatted(files.directory(), String.join(", ", existing), remedy)
-                        + " another directory");
+        String problem = "%s has no consortium.json but contains %s, which will not be overwritten"
+                .formatted(files.directory(), String.join(", ", existing));
+        throw CommandFailure.usage("%s; %s, or choose another directory".formatted(problem, remedy));
     }
 
     /**

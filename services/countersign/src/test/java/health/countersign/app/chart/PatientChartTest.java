@@ -285,7 +285,7 @@ class PatientChartTest {
 
         assertThat(render(false))
                 .contains("WARNING Check card b.", "Allergies: NOT KNOWN (see the warnings above)")
-                .doesNotContain("none recorded", "too few organizations");
+                .doesNotContain("none recorded", "failed verification");
         assertThat(history()).contains("WARNING Check card b.");
 
         String none = entry("AllergyIntolerance", "n", "{\"code\": {\"text\": \"No known allergy\"}}");

@@ -167,6 +167,24 @@ class AmendingTest {
     }
 
     @Test
+    void openDistinguishesMissingFromCorruptGenesis() throws IOException {
+        String open = "consortium open @other --ledger http://127.0.0.1:" + service.port();
+        run(open).is(ExitCode.UNREACHABLE, "finish founding it");
+
+        Files.writeString(Files.createDirectory(root.resolve("other")).resolve("genesis.json"), "{}");
+        run(open).is(ExitCode.UNREACHABLE, "are corrupt");
+    }
+
+    @Test
+    void initDistinguishesMissingFromMalformedChainFile() throws IOException {
+        String init = "consortium init @other --chain @chain.json";
+        run(init).is(ExitCode.USAGE, "chain.json does not exist");
+
+        Files.writeString(root.resolve("chain.json"), "{}");
+        run(init).is(ExitCode.USAGE, "chain.json is not a valid Tendermint genesis.json file");
+    }
+
+    @Test
     void firstDraftCanBeSignedAfterGeneratingKeysAgain() throws IOException {
         enactFirstAmendment();
         String fingerprint = as("clinic", "amend --new-keys --out @one.json")

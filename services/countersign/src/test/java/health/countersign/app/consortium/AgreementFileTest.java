@@ -51,6 +51,14 @@ class AgreementFileTest {
     }
 
     @Test
+    void errorIncludesJsonPointerOnlyOnce() throws Exception {
+        Path file = write(AGREEMENT.replace("\"lanes\": 2", "\"lanes\": true"));
+
+        assertThatThrownBy(() -> AgreementFile.read(file))
+                .satisfies(failure -> assertThat(failure.getMessage()).containsOnlyOnce("/lanes"));
+    }
+
+    @Test
     void rejectsUnknownField() throws Exception {
         Path file = write(AGREEMENT.replace("\"lanes\": 2", "\"lanes\": 2, \"lane\": 3"));
 

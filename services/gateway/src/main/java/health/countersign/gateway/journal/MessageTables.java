@@ -1,5 +1,6 @@
 package health.countersign.gateway.journal;
 
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -140,8 +141,11 @@ record MessageTables(JournalFile file, JournalKey key, InstantSource clock) {
     private MessageDetails details(String id, byte[] stored) {
         try {
             return JSON.readValue(key.decrypt("details " + id, stored), MessageDetails.class);
-        } catch (IOException e) {
+        } catch (UnrecognizedPropertyException e) {
             throw new JournalException("cannot read the journal: it was written by a newer gateway version", null);
+        } catch (IOException e) {
+            // The cause is omitted, because Jackson's message can quote personal data.
+            throw new JournalException("cannot read the journal: a message's details have an unexpected format", null);
         }
     }
 }

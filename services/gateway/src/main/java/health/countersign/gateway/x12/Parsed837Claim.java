@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -83,14 +84,10 @@ record Parsed837Claim(
         int position = heading.segments().size() + 2;
         List<Loop> parents = new ArrayList<>();
         for (Loop level : in.set.body().split("HL")) {
-            if (!isValidLevel(level, parents)) {
-                errors.add(new EnvelopeError(
-                        "5",
-                        ("The HL at segment %d breaks the hierarchy:"
-                                                + " levels must nest in the order 20, 22, 23, and claims")
-                                        .formatted(position)
-                                + " must be under level 22 or 23.",
-                        Segment.of("IK3", "HL", position, "2000", "7")));
+            Optional<String> problem = hierarchyProblem(level, parents);
+            if (problem.isPresent()) {
+                String message = "The HL at segment %d %s.".formatted(position, problem.get());
+                errors.add(new EnvelopeError("5", message, Segment.of("IK3", "HL", position, "2000", "7")));
                 return;
             }
             parents.subList(LEVELS.get(level.first("HL").get(3)), parents.size())
@@ -103,21 +100,33 @@ record Parsed837Claim(
             }
             position += level.segments().size();
         }
-        if (claims.isEmpty() || heading.first("CLM").exists()) {
-            errors.add(new EnvelopeError(
-                    "5",
-                    "The transaction set has no claim (CLM) under an HL, or has a claim before the first HL.",
-                    Segment.of("IK3", "CLM", position, "2300", "3")));
+        boolean misplaced = heading.first("CLM").exists();
+        if (misplaced || claims.isEmpty()) {
+            String message = misplaced
+                    ? "The transaction set has a claim (CLM) that is not under an HL."
+                    : "The transaction set has no claim (CLM).";
+            errors.add(new EnvelopeError("5", message, Segment.of("IK3", "CLM", position, "2300", "3")));
         }
     }
 
-    private static boolean isValidLevel(Loop level, List<Loop> parents) {
+    /** Returns the reason why a level does not fit under its parents, or empty if it does. */
+    private static Optional<String> hierarchyProblem(Loop level, List<Loop> parents) {
         Segment hl = level.first("HL");
-        int depth = LEVELS.getOrDefault(hl.get(3), Integer.MAX_VALUE);
-        return depth == 0
-                ? !level.first("CLM").exists()
-                : depth <= parents.size()
-                        && hl.get(2).equals(parents.get(depth - 1).first("HL").get(1));
+        if (!LEVELS.containsKey(hl.get(3))) {
+            return Optional.of("has an unsupported level code: HL03 must be 20, 22 or 23");
+        }
+        int depth = LEVELS.get(hl.get(3));
+        if (depth == 0) {
+            return level.first("CLM").exists()
+                    ? Optional.of("has a claim directly under level 20: claims must be under level 22 or 23")
+                    : Optional.empty();
+        }
+        if (depth > parents.size()) {
+            return Optional.of("has no parent level: levels must nest in the order 20, 22, 23");
+        }
+        return hl.get(2).equals(parents.get(depth - 1).first("HL").get(1))
+                ? Optional.empty()
+                : Optional.of("has the wrong parent: HL02 must equal HL01 of the enclosing level");
     }
 
     private static String guide(Group group, TransactionSet set) {

@@ -184,8 +184,11 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
     private static Future<ApiResponse> deliveries(RoutingContext context, SubscriptionRecords rows) {
         String before = context.request().getParam("before", "9".repeat(18));
         String state = context.request().getParam("state", "all");
-        if (!before.matches("\\d{1,18}") || !Set.of("all", "pending", "ended").contains(state)) {
-            throw Problems.malformed("'before' must be a delivery number, and 'state' must be all, pending or ended.");
+        if (!before.matches("\\d{1,18}")) {
+            throw Problems.malformed("'before' must be a delivery number.");
+        }
+        if (!Set.of("all", "pending", "ended").contains(state)) {
+            throw Problems.malformed("'state' must be all, pending or ended.");
         }
         List<Delivery> page = Stream.of(SubscriptionRecords.PENDING, SubscriptionRecords.ENDED)
                 .filter(kind -> state.equals("all") || kind.startsWith(state))

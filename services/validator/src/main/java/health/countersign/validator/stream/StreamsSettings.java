@@ -32,10 +32,17 @@ public record StreamsSettings(
     private static final long CACHE_BYTES = 32L * 1024 * 1024;
 
     public StreamsSettings {
-        if (threads < 1 || standbys < 0 || commit.toMillis() < 1 || session.toMillis() < 1_000) {
-            throw new IllegalArgumentException(
-                    "must have 'threads' of at least 1, 'standbys' of at least 0, 'commit' of at least"
-                            + " 1ms and 'session' of at least 1s");
+        if (threads < 1) {
+            throw new IllegalArgumentException("'threads' must be at least 1");
+        }
+        if (standbys < 0) {
+            throw new IllegalArgumentException("'standbys' must not be negative");
+        }
+        if (commit.toMillis() < 1) {
+            throw new IllegalArgumentException("'commit' must be at least 1ms");
+        }
+        if (session.toMillis() < 1_000) {
+            throw new IllegalArgumentException("'session' must be at least 1s");
         }
     }
 

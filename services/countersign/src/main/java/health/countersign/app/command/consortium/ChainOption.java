@@ -26,8 +26,11 @@ final class ChainOption {
     static LedgerChain read(Path genesis) {
         try {
             return TendermintNode.chain(Files.readAllBytes(genesis));
-        } catch (IOException | RuntimeException invalid) {
-            throw CommandFailure.usage(genesis + " is not a readable Tendermint genesis.json file", invalid);
+        } catch (IOException unreadable) {
+            throw CommandFailure.usage(
+                    "cannot read the Tendermint genesis file: " + FileErrors.describe(unreadable), unreadable);
+        } catch (RuntimeException invalid) {
+            throw CommandFailure.usage(genesis + " is not a valid Tendermint genesis.json file", invalid);
         }
     }
 }

@@ -15,9 +15,9 @@ abstract class FoundingStep extends ConsoleCommand {
     protected final int run(Console console) {
         try {
             return execute(console);
-        } catch (IOException unwritable) {
+        } catch (IOException failure) {
             throw CommandFailure.unreachable(
-                    "cannot write the consortium files: " + unwritable.getMessage(), unwritable);
+                    "cannot access the consortium files: " + FileErrors.describe(failure), failure);
         } catch (MalformedException | IllegalArgumentException unusable) {
             throw CommandFailure.usage(unusable.getMessage(), unusable);
         }

@@ -10,6 +10,7 @@ import health.countersign.app.consortium.GenesisWriter;
 import health.countersign.consortium.keys.ConsortiumFounding;
 import health.countersign.ledger.Transaction;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -57,11 +58,15 @@ final class OpenCommand extends ConsoleCommand {
         Path file = directory.endsWith("genesis.json") ? directory : new ConsortiumFiles(directory).genesis();
         try {
             return ConsortiumFounding.readGenesis(file);
-        } catch (IOException missing) {
+        } catch (NoSuchFileException missing) {
             throw CommandFailure.unreachable(
                     "cannot read a consortium from %s; finish founding it, or create a trial consortium with: %s"
                             .formatted(directory, ShellCommand.of("consortium", "init", directory)),
                     missing);
+        } catch (IOException unreadable) {
+            throw CommandFailure.unreachable(
+                    "cannot read a consortium from %s: %s".formatted(directory, FileErrors.describe(unreadable)),
+                    unreadable);
         }
     }
 }
