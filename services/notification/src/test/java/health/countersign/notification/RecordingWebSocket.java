@@ -3,6 +3,7 @@ package health.countersign.notification;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.http.ClientWebSocket;
 import io.vertx.core.http.UpgradeRejectedException;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
@@ -19,13 +20,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class RecordingWebSocket {
     private static final String EVENT = "event";
 
-    private final WebSocket socket;
+    /** Keeps the client reachable, because Vert.x closes the connections of a client that is garbage collected. */
+    private final WebSocketClient client;
+
+    private final ClientWebSocket socket;
     private final List<JsonObject> messages = new CopyOnWriteArrayList<>();
     private final List<String> violations = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Short> closed = new CompletableFuture<>();
 
-    private RecordingWebSocket(WebSocket socket) {
-        this.socket = socket;
+    /** Sets the handlers before the socket connects, so that no early message is lost. */
+    private RecordingWebSocket(WebSocketClient client) {
+        this.client = client;
+        this.socket = client.webSocket();
         socket.textMessageHandler(text -> onMessage(new JsonObject(text)));
         socket.closeHandler(v -> closed.complete(socket.closeStatusCode()));
     }
@@ -51,8 +57,9 @@ final class RecordingWebSocket {
         WebSocketConnectOptions options =
                 new WebSocketConnectOptions().setHost("127.0.0.1").setPort(port).setURI("/v1/stream" + query);
         headers.forEach(options::putHeader);
-        WebSocketClient client = fixture.vertx().createWebSocketClient();
-        return await(client.connect(options).map(RecordingWebSocket::new));
+        RecordingWebSocket recording = new RecordingWebSocket(fixture.vertx().createWebSocketClient());
+        await(recording.socket.connect(options));
+        return recording;
     }
 
     static RecordingWebSocket of(NotificationFixture fixture, String token, String query) {
@@ -95,6 +102,6 @@ final class RecordingWebSocket {
     }
 
     void close() {
-        await(socket.close());
+        await(socket.close().eventually(client::close));
     }
 }

@@ -40,7 +40,7 @@ public record OutcomeHandler(
     private record OutcomeEffects(List<ChangeId> endorsed, List<ChangeId> ended, List<OutboxRecord> resubmissions) {}
 
     /** A response with its append time in the event log. */
-    private record ReceivedResponse(ReviewResponse toResponse, Instant appended) {}
+    private record ReceivedResponse(ReviewResponse response, Instant appended) {}
 
     /** Stores the responses of a poll. */
     public Future<Void> onResponses(RecordBatch poll) {
@@ -53,7 +53,7 @@ public record OutcomeHandler(
             return Future.succeededFuture();
         }
         return store.updateDeferred(session -> responses.forEach(
-                        received -> new ReviewResponseTable(session).add(received.toResponse(), received.appended())))
+                        received -> new ReviewResponseTable(session).add(received.response(), received.appended())))
                 .mapEmpty();
     }
 

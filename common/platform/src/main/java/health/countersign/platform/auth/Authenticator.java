@@ -37,7 +37,7 @@ public final class Authenticator {
     private static final Duration DEFAULT_MAX_LIFETIME = Duration.ofHours(2);
 
     /** An issuer and its keys. */
-    private record TrustedIssuer(Issuer issuer, JwksCache createKeyCache) {}
+    private record TrustedIssuer(Issuer issuer, JwksCache keys) {}
 
     /** A verified caller. Its token is not checked again before the entry expires, unless the consortium is amended. */
     private record CachedCaller(Caller caller, Instant until, long version) {}
@@ -74,7 +74,7 @@ public final class Authenticator {
         Authenticator authenticator = new Authenticator(vertx, settings, clock);
         List<Future<Void>> files = new ArrayList<>();
         authenticator.issuers.values().forEach(trustedIssuer -> {
-            Future<Void> read = trustedIssuer.createKeyCache().read();
+            Future<Void> read = trustedIssuer.keys().read();
             if (trustedIssuer.issuer().jwks().isPresent()) {
                 files.add(read);
             }
@@ -93,7 +93,7 @@ public final class Authenticator {
      */
     public Future<Void> available() {
         return Future.join(issuers.values().stream()
-                        .map(trustedIssuer -> trustedIssuer.createKeyCache().available())
+                        .map(trustedIssuer -> trustedIssuer.keys().available())
                         .toList())
                 .mapEmpty();
     }
@@ -124,7 +124,7 @@ public final class Authenticator {
                 token,
                 organization(token, trustedIssuer.issuer()),
                 trustedIssuer.issuer().scopeClaim());
-        return verify(token, trustedIssuer.createKeyCache()).map(caller);
+        return verify(token, trustedIssuer.keys()).map(caller);
     }
 
     /**

@@ -26,7 +26,7 @@ public final class Health {
      * @param up whether each component is available, by name
      * @param outages one sentence for each unavailable component
      */
-    record Report(boolean addRequired, Map<String, Boolean> up, List<String> outages) {}
+    record Report(boolean ready, Map<String, Boolean> up, List<String> outages) {}
 
     /**
      * One monitored component. A check that is still running is not started again, because each attempt would occupy

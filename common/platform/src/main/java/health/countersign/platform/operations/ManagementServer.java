@@ -80,12 +80,12 @@ public final class ManagementServer {
         JsonObject parts = new JsonObject();
         report.up().forEach((name, up) -> parts.put(name, up ? "up" : "down"));
         JsonObject body = new JsonObject()
-                .put("status", report.addRequired() ? "up" : "down")
+                .put("status", report.ready() ? "up" : "down")
                 .put("checks", parts);
         if (!report.outages().isEmpty()) {
             body.put("away", new JsonArray(report.outages()));
         }
-        json(response, report.addRequired() ? 200 : 503, body);
+        json(response, report.ready() ? 200 : 503, body);
     }
 
     private static void json(HttpServerResponse response, int status, JsonObject body) {

@@ -1,0 +1,44 @@
+package health.countersign.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import health.countersign.domain.BatchCondition;
+import health.countersign.domain.ProtocolFeature;
+import health.countersign.ledger.tendermint.ProofError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Compares the lists in the pack specification with the code, because others write verifiers from the specification. */
+class PackSpecificationTest {
+    private static final Pattern CODE_SPAN = Pattern.compile("`([^`]+)`");
+
+    private static String specification;
+
+    @BeforeAll
+    static void readSpecification() throws IOException {
+        specification = Files.readString(Path.of("../../docs/reference/pack-format.md"));
+    }
+
+    @Test
+    void listsExactlyTheProtocolFeatures() {
+        int start = specification.indexOf("The protocol features are");
+        String sentence = specification.substring(start, specification.indexOf('.', start));
+
+        assertThat(CODE_SPAN.matcher(sentence).results().map(span -> span.group(1)))
+                .containsExactlyInAnyOrderElementsOf(ProtocolFeature.supportedNames());
+    }
+
+    @Test
+    void namesEveryBatchConditionAndProofError() {
+        Stream<String> codes = Stream.concat(
+                Stream.of(BatchCondition.values()).map(BatchCondition::wire),
+                Stream.of(ProofError.values()).map(error -> error.violation().code()));
+
+        assertThat(codes).allSatisfy(code -> assertThat(specification).contains("`" + code + "`"));
+    }
+}
