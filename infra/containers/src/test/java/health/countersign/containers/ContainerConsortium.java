@@ -40,8 +40,9 @@ final class ContainerConsortium implements AutoCloseable {
     private final ConsortiumFolder folder;
     private final Network network = Network.newNetwork();
     private final LedgerContainer ledger = new LedgerContainer();
-    private final KafkaContainer kafka =
-            new KafkaContainer(DockerImageName.parse(DockerEngine.KAFKA).asCompatibleSubstituteFor("apache/kafka")).withStartupTimeout(DockerEngine.STARTUP_TIMEOUT);
+    private final KafkaContainer kafka = new KafkaContainer(
+                    DockerImageName.parse(DockerEngine.KAFKA).asCompatibleSubstituteFor("apache/kafka"))
+            .withStartupTimeout(DockerEngine.STARTUP_TIMEOUT);
     private final GenericContainer<?> postgres =
             new GenericContainer<>(DockerEngine.POSTGRES).withStartupTimeout(DockerEngine.STARTUP_TIMEOUT);
     private final List<Startable> started = new ArrayList<>();

@@ -79,9 +79,8 @@ public final class ManagementServer {
     private static void sendReadiness(HttpServerResponse response, Health.Report report) {
         JsonObject parts = new JsonObject();
         report.up().forEach((name, up) -> parts.put(name, up ? "up" : "down"));
-        JsonObject body = new JsonObject()
-                .put("status", report.ready() ? "up" : "down")
-                .put("checks", parts);
+        JsonObject body =
+                new JsonObject().put("status", report.ready() ? "up" : "down").put("checks", parts);
         if (!report.outages().isEmpty()) {
             body.put("away", new JsonArray(report.outages()));
         }
