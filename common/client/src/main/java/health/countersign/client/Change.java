@@ -48,7 +48,7 @@ public final class Change {
     }
 
     /**
-     * Adds a citation of the care that a claim bills, and returns this change.
+     * Adds a citation, which proves that a clinical entry billed by a claim was committed, and returns this change.
      *
      * @param citation the JSON exactly as the issuing service returned it
      */

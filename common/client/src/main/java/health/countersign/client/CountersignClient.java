@@ -89,7 +89,7 @@ public final class CountersignClient implements AutoCloseable {
         return post(path(CHANGES, card), change, idempotencyKey);
     }
 
-    /** The idempotency key makes it safe to retry the request. */
+    /** Posts a change and retries after transient failures. The idempotency key makes the retries safe. */
     private Future<Submitted> post(String path, Change change, String key) {
         return new Retry(vertx, PATIENCE)
                 .send(() -> service.post(path, change.json(), Optional.of(key)), Response::pause)
@@ -155,9 +155,9 @@ public final class CountersignClient implements AutoCloseable {
     }
 
     /**
-     * Returns the ids of a person's cards, following all result pages.
+     * Returns the ids of a patient's cards, following all result pages.
      *
-     * @param identifier an identifier that any organization assigned to the person, as {@code system|value} or {@code
+     * @param identifier an identifier that any organization assigned to the patient, as {@code system|value} or {@code
      *     value}
      */
     public Future<List<String>> search(String identifier) {

@@ -8,7 +8,8 @@ import io.vertx.core.json.JsonObject;
  * @param section the card's section, such as {@code medical}
  * @param type the FHIR resource type
  * @param id the resource's id on the card
- * @param version the id of the change that wrote this version; a correction names it in {@code bases}
+ * @param version the id of the change that wrote this version; to update the resource, pass it in the new change's
+ *     {@code bases} field
  * @param author the organization that wrote this version
  * @param confirmed whether the change is committed to the ledger
  * @param resource the resource as its author wrote it; decimals keep all their digits

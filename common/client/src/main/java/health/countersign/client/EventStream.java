@@ -29,7 +29,10 @@ public final class EventStream implements AutoCloseable {
     private static final long FIRST_PAUSE_MILLISECONDS = 500;
     private static final long LONGEST_PAUSE_MILLISECONDS = 10_000;
     private static final int LARGEST_MESSAGE = 4 * 1024 * 1024;
-    /** The service sends a heartbeat every 30 seconds. */
+    /**
+     * The time without any message after which the connection is considered lost. The service sends a heartbeat every
+     * 30 seconds.
+     */
     private static final int LONGEST_SILENCE_SECONDS = 75;
 
     private final Vertx vertx;
@@ -178,7 +181,10 @@ public final class EventStream implements AutoCloseable {
         }
     }
 
-    /** Advances the cursor only if the listener processed the message without an exception. */
+    /**
+     * Passes a message to the listener. Advances the resume position (cursor) if the listener returns normally, and
+     * reconnects if it throws.
+     */
     private void tell(JsonObject message, Runnable told) {
         try {
             told.run();
@@ -190,7 +196,11 @@ public final class EventStream implements AutoCloseable {
         pause = FIRST_PAUSE_MILLISECONDS;
     }
 
-    /** If the cursor has expired, the refusal has the oldest available one. The service then closes the connection. */
+    /**
+     * Handles a refused subscription. If the resume position (cursor) has expired, the message carries the oldest
+     * available one: the listener is told of the gap, and the service closes the connection. A transient error causes a
+     * reconnect, and any other error ends the stream.
+     */
     private void refused(JsonObject message) {
         if (message.containsKey("cursor")) {
             tell(message, () -> listener.gap(message));
@@ -213,7 +223,10 @@ public final class EventStream implements AutoCloseable {
         left.close();
     }
 
-    /** Reports an interruption once and tries the next service. Gives up if no service accepted the first attempt. */
+    /**
+     * Handles a lost connection: notifies the listener once per outage, and reconnects to the next service. If the
+     * stream never subscribed and every service has been tried, it fails instead.
+     */
     private void lost(Throwable why) {
         socket = null;
         attempts++;

@@ -14,7 +14,8 @@ import java.util.Set;
  * @param author the organization that proposed the change
  * @param state {@code submitted}, {@code pending}, {@code endorsed}, and finally {@code committed}, {@code rejected} or
  *     {@code expired}
- * @param replacedBy the id under which the service proposed the change again, after it expired or was overtaken
+ * @param replacedBy the id under which the service proposed the change again, after it expired or conflicted with
+ *     another change
  * @param refusals the reasons that other organizations gave for refusing the change
  * @param json the complete response, including {@code approvals}, {@code awaiting} and {@code receipt}
  */
@@ -48,13 +49,17 @@ public record Proposal(
     }
 
     /**
-     * Returns whether the state can no longer change. A {@linkplain #replacedBy replacement} may still be committed.
+     * Returns whether the change is committed, rejected or expired. If the service {@linkplain #replacedBy proposed it
+     * again} under a new id, that new change may still be committed.
      */
     public boolean isFinal() {
         return FINAL.contains(state);
     }
 
-    /** Returns why the change was not committed, such as {@code stale} or {@code withdrawn}, or else its state. */
+    /**
+     * Returns a code that explains why the change was not committed, such as {@code stale} or {@code withdrawn}. If
+     * there is no such code, returns the state.
+     */
     public String code() {
         return json.getJsonObject("outcome", new JsonObject()).getString("code", state);
     }

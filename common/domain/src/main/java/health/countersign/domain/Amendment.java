@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The next version of the consortium document, with its accompanying settings and the signatures that members made with
- * their offline recovery keys.
+ * A new version of the consortium document, which defines the member organizations and their policies. An amendment
+ * also carries related settings, and the signatures that members made with their offline recovery keys.
  *
- * @param chain the validators of the ledger's chain once the amendment applies; empty for a ledger without commit
- *     proofs
+ * @param chain the ledger's chain and the nodes that sign its blocks once the amendment applies; empty for a ledger
+ *     without commit proofs
  * @param forms the names of all {@link ProtocolFeature}s that are enabled once the amendment applies, in ascending
  *     order
  * @param contacts the contacts of members that are new or have new keys, sorted by organization

@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The next transaction of a lane, without signatures. It contains decided changes with all their review responses,
- * ordered so that each change follows its dependencies.
+ * The next ledger transaction of a lane, before it is signed. It contains approved changes with all their approvals and
+ * refusals. Each change comes after the changes that it depends on.
  *
  * @param seq the position in the lane; the genesis transaction is 0 and the first batch is 1
  * @param parent the id of the ledger transaction whose output this one spends, as 64 lower-case hex digits
- * @param attempt the number of this draft for the position, starting at 1
+ * @param attempt counts the attempts to build a batch for this position, starting at 1
  * @param late refusals that arrived after the refused change was included in an earlier batch
  * @param numbers one sequence number per change if {@link ProtocolFeature#NUMBERS} is enabled, otherwise empty
- * @param amendment the amendment that applies from the next transaction on; a batch with an amendment starts an epoch
- *     and contains nothing else
+ * @param amendment a new version of the consortium document, which applies from the next transaction on; a batch with
+ *     an amendment starts an epoch and contains nothing else
  */
 public record Batch(
         ConsortiumVersion consortium,

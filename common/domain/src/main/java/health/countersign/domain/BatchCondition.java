@@ -2,7 +2,10 @@ package health.countersign.domain;
 
 import java.util.Locale;
 
-/** The conditions that a batch and each of its changes must satisfy. An objection names the violated condition. */
+/**
+ * The conditions that a batch and each of its changes must satisfy. An organization that declines to seal a batch
+ * reports the violated condition.
+ */
 public enum BatchCondition {
     CONSORTIUM("the batch or change was created under a different version of the consortium document"),
     LANE("the batch or card belongs to a different lane"),

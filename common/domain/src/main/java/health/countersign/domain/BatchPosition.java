@@ -1,7 +1,7 @@
 package health.countersign.domain;
 
 /**
- * Identifies one draft of a batch.
+ * Identifies one draft of a batch, that is, one attempt to build the transaction at a position in a lane.
  *
  * @param message the ledger's 32-byte signing message for the transaction (SHA3-256), which every seal signs
  */

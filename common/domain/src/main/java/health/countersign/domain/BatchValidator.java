@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Checks that a batch continues its lane and that each of its changes is valid under a consortium document. The same
- * pure logic is used to seal a batch and to apply a committed batch from the ledger.
+ * Checks that a batch is the valid next transaction of its lane, and that each of its changes follows the consortium's
+ * rules. The same pure logic runs before a batch is sealed and when a committed batch is read from the ledger.
  */
 public final class BatchValidator {
     private final Epoch epoch;
@@ -28,7 +28,7 @@ public final class BatchValidator {
         this.verifier = verifier;
     }
 
-    /** Returns the policies that this validator applies. */
+    /** Returns the resolver that determines which organizations must approve a change. */
     public EffectivePolicies policies() {
         return policies;
     }
@@ -150,8 +150,8 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns the first violation that can be detected from a change's header, the consortium document and the lane
-     * number alone.
+     * Checks that the consortium's rules allow a change in this lane, using only the change's header. Returns the first
+     * violated condition, or empty if there is none.
      */
     public Optional<BatchCondition> membershipViolation(Header header, LaneState state) {
         if (epoch.at(header.consortium()).isEmpty()) {
@@ -173,8 +173,8 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns whether the consortium has enabled each of these features that the change uses: readers by consent,
-     * groups and erasure.
+     * Returns whether the change uses only protocol features that the consortium has enabled. Three features are
+     * checked: read access by patient consent, groups of changes, and erasure.
      */
     public boolean usesEnabledFeatures(Header header) {
         return (header.readers().isEmpty() || epoch.allows(ProtocolFeature.CONSENT))
@@ -185,8 +185,8 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns whether a change is a well-formed handover. A handover must be based on the change that last set the
-     * card's parties, so that two concurrent handovers conflict.
+     * Returns whether a change is a well-formed handover, which replaces the parties of a card. It must be based on the
+     * change that last set the parties, so that two concurrent handovers conflict.
      */
     public boolean mayHandOver(Header header) {
         return epoch.allows(ProtocolFeature.HANDOVER)
@@ -248,9 +248,9 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns whether a review response to the change is valid. The organization must be allowed to respond, and its
-     * signature must verify. An approval must have the basis {@code content} if the organization reads the section, and
-     * {@code header} otherwise.
+     * Returns whether an approval or refusal of the change is valid. Its organization must be allowed to review the
+     * change, and its signature must verify. An approval must cover the {@code content} if the organization can read
+     * the section, and only the {@code header} otherwise.
      */
     public boolean isValidResponse(ReviewResponse response, Header header) {
         OrganizationId organization = response.organization();
@@ -276,8 +276,8 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns whether the response verifies with its organization's key in this epoch, regardless of the consortium
-     * version that its change names.
+     * Returns whether an approval or refusal is signed with its organization's key of this epoch. The signature may
+     * have been made for the current or any earlier version of the consortium document.
      */
     public boolean hasValidSignature(ReviewResponse response) {
         List<Epoch> all = epoch.all();

@@ -89,7 +89,7 @@ public final class CanonicalJson {
                 i = requirePair(string, i);
             }
         }
-        // appending a string is a bulk copy; a range is copied per char
+        // Appending a substring is a bulk copy, whereas append(string, start, end) copies one char at a time.
         out.append(string.substring(plain)).append('"');
     }
 

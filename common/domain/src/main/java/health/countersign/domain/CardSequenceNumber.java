@@ -6,20 +6,19 @@ import java.util.Optional;
 
 /**
  * The position of a change among the committed changes of its card. It lets a recipient of the card's changes detect a
- * gap.
+ * missing one.
  *
- * @param number the position, starting at 1 for the change that opens the card
- * @param before the change with the preceding number
+ * @param number the position, starting at 1 for the change that creates the card
+ * @param before the card's previous change; empty for the first one
  */
 public record CardSequenceNumber(long number, Optional<ChangeId> before) {
-    /** The sequence number of the change that opens a card. */
+    /** The sequence number of the change that creates a card. */
     public static final CardSequenceNumber FIRST = new CardSequenceNumber(1, Optional.empty());
 
     public CardSequenceNumber {
         if (number < 1 || before.isPresent() != number > 1) {
             throw new IllegalArgumentException(
-                    "a card sequence number must be at least 1, and must name the previous change if and"
-                            + " only if it is above 1");
+                    "a change's sequence number on its card must be at least 1;" + " number 1 must not name a previous change, and every higher number must");
         }
     }
 

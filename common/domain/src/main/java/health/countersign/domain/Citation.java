@@ -6,26 +6,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Disclosed Merkle leaves of a change's content. A citation shows parts of an entry to an organization that cannot read
- * the section. The recipient can verify it against the commitment in the change's header.
+ * Selected fields of a change's content, each with a Merkle proof. A citation discloses these fields to an organization
+ * that cannot read the section. The recipient verifies them against the content hash (commitment) in the change's
+ * header.
  *
- * @param leaves the total number of leaves in the content
+ * @param leaves the total number of leaves in the content's Merkle tree
  */
 public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
-    /** The number of leaves per entry. */
+    /** The number of Merkle tree leaves for each entry (FHIR resource) in a change, one per {@link LeafField}. */
     public static final int LEAVES_PER_ENTRY = LeafField.values().length;
 
     public Citation {
         opened = List.copyOf(opened);
         if (opened.isEmpty() || leaves < 1 || leaves % LEAVES_PER_ENTRY != 0) {
             throw new IllegalArgumentException(
-                    "a citation must disclose at least one leaf, and its total leaf count must correspond"
-                            + " to one or more whole entries");
+                    "a citation (selected fields of a change, with Merkle proofs) must disclose at least" + " one field, and 'leaves' must be a positive multiple of the number of fields per" + " entry");
         }
     }
 
     /**
-     * One disclosed leaf.
+     * One disclosed field of an entry, with the proof that it is a leaf of the content's Merkle tree.
      *
      * @param entry the index of the entry within the change
      * @param random the 32-byte salt that was hashed with the value
@@ -35,7 +35,7 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
         public Leaf {
             path = List.copyOf(path);
             if (random.length() != 32 || entry < 0) {
-                throw new IllegalArgumentException("a leaf must have a 32-byte salt and a non-negative entry index");
+                throw new IllegalArgumentException("a disclosed field must have a 32-byte salt and a non-negative entry index");
             }
         }
 
@@ -64,7 +64,10 @@ public record Citation(ChangeId change, int leaves, List<Leaf> opened) {
         }
     }
 
-    /** Returns whether every disclosed leaf verifies against the given commitment. */
+    /**
+     * Returns whether the Merkle proof of every disclosed field leads to the given commitment, the content hash from
+     * the change's header.
+     */
     public boolean matches(Digest commitment) {
         return opened.stream().allMatch(leaf -> {
             try {

@@ -7,11 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A consortium document with its members' signatures and an annex. The annex names the ledger's lanes and, if there is
- * one, its chain. Each organization receives this file, and an audit starts from it.
+ * The consortium file, which every organization receives and from which an audit starts. It contains the consortium
+ * document (members and policies), an annex, and the members' signatures. The annex identifies the lanes on the ledger
+ * and, if there is one, the ledger's chain.
  *
  * @param lanes the ids of the lanes' genesis transactions, indexed by lane
- * @param chain the chain whose validators commit the lanes; empty for a ledger without commit proofs
+ * @param chain the blockchain whose nodes commit the lanes; empty for a ledger without commit proofs
  * @param signatures each member's signature over the document, made with its approval key
  * @param annexSignatures each member's signature over the annex, made with its approval key
  */
@@ -45,7 +46,10 @@ public record Consortium(
         }
     }
 
-    /** Returns the annex bytes that members sign. An annex that names a chain has format version 2. */
+    /**
+     * Returns the bytes that members sign for the annex, which ties the document to its lanes and blockchain. The
+     * format version is 2 if a chain is given, and 1 otherwise.
+     */
     public static byte[] annexBytes(ConsortiumDocument document, List<String> lanes, Optional<LedgerChain> chain) {
         Map<String, Object> annex = JsonTrees.object(
                 "v", chain.isPresent() ? 2L : 1L, "document", document.hash().hex(), "lanes", List.copyOf(lanes));
@@ -53,7 +57,10 @@ public record Consortium(
         return SigningDomain.ANNEX.bytes(annex);
     }
 
-    /** Returns whether every member has a valid signature over both the document and the annex. */
+    /**
+     * Returns whether every member has validly signed both the consortium document and its annex (the ids of the lanes
+     * and the chain).
+     */
     public boolean signedByAll(SignatureVerifier verifier) {
         return signedByAll(verifier, document.signedBytes(), signatures)
                 && signedByAll(verifier, annexBytes(document, lanes, chain), annexSignatures);

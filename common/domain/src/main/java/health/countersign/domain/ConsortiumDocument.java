@@ -13,16 +13,18 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The agreement between the members. It lists the members and their keys, the writers, readers and endorsement policy
- * of each section, the number of lanes, and the seal policy. A document is rejected if a policy is unsatisfiable for
- * some author, or could be satisfied without any approver reading the content.
+ * The agreement between the member organizations. It lists the members and their keys, the number of lanes, and who
+ * must seal a batch. For each section, it defines who may write, who may read and who must approve a change.
+ *
+ * <p>The constructor rejects an endorsement policy that some author could never satisfy. It also rejects one that could
+ * be satisfied without any approver reading the content.
  *
  * @param previous the hash of the previous version; empty for version 1
  * @param lanes the number of lanes, from 1 to 256; it never changes
  * @param sealPolicy the policy that defines which organizations must seal a batch
  * @param ledger the name of the ledger's chain
- * @param partners for each member, the members with which it opens cards, in ascending order; if the map is empty,
- *     cards are opened with all members
+ * @param partners for each member, the other members that become parties of the cards it creates, in ascending order;
+ *     if the map is empty, all members become parties
  */
 public record ConsortiumDocument(
         ConsortiumVersion version,
@@ -54,7 +56,10 @@ public record ConsortiumDocument(
         return organizations.stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
-    /** Returns the terms of a section. A section without terms cannot be written. */
+    /**
+     * Returns the writers, readers and endorsement policy of a section. Returns empty if the document does not define
+     * the section, in which case nobody can write to it.
+     */
     public Optional<SectionTerms> terms(Section section) {
         return Optional.ofNullable(sections.get(section));
     }
@@ -76,17 +81,20 @@ public record ConsortiumDocument(
     }
 
     /**
-     * Resolves the endorsement policy for a change by the given author to a section of a card with the given parties.
+     * Determines which organizations must approve a change, given its section, its card's parties and its author.
      *
-     * @throws UnsatisfiablePolicyException if the parties cannot satisfy the policy, or could satisfy it without a
-     *     reader of the section
+     * @throws UnsatisfiablePolicyException if the parties cannot satisfy the section's policy, or could satisfy it
+     *     without a reader of the section
      */
     public ResolvedPolicy resolve(Section section, Parties parties, OrganizationId author) {
         SectionTerms terms = terms(section).orElseThrow(() -> new UnsatisfiablePolicyException(section.wire()));
         return resolve(section, terms, roles(organizations, parties), author);
     }
 
-    /** Resolves the seal policy. No organization is excluded as an author. */
+    /**
+     * Determines which organizations must seal a batch, by replacing the roles in the seal policy with members. A batch
+     * has no author, so no member is excluded.
+     */
     public ResolvedPolicy resolvedSealPolicy() {
         return resolveSeal(organizations, sealPolicy);
     }
@@ -128,7 +136,7 @@ public record ConsortiumDocument(
                     || others.isEmpty()
                     || others.contains(member)) {
                 throw new IllegalArgumentException(
-                        "%s must be a member, and its partners must be one or more other members".formatted(member));
+                        ("the partner list of %s is invalid: the organization must be a consortium" + " member, and must list one or more other members to share its new cards with").formatted(member));
             }
             checked.put(member, JsonTrees.ascending(others, PARTNERS));
         });
@@ -221,7 +229,10 @@ public record ConsortiumDocument(
         return document;
     }
 
-    /** Parses the map from each member to the partners with which it opens cards. */
+    /**
+     * Parses the {@code partners} field, which maps each member to the other members that become parties of the cards
+     * it creates.
+     */
     public static Map<OrganizationId, List<OrganizationId>> partners(Object tree) {
         StrictObjectReader fields = StrictObjectReader.of(tree);
         return ((Map<?, ?>) tree)

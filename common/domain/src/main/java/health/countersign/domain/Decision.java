@@ -8,13 +8,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The state of a proposal after its review responses are evaluated. An endorsed proposal is not yet committed. */
+/**
+ * The result of evaluating the approvals and refusals of a proposed change: pending, endorsed or rejected. An endorsed
+ * change has enough approvals, but is not yet on the ledger.
+ */
 public sealed interface Decision {
     /**
-     * Evaluates review responses against a policy. This is a pure function, so any member can recompute the result.
+     * Evaluates the approvals and refusals of a change against its policy. This is a pure function, so any member can
+     * recompute the result.
      *
-     * @param responses the verified responses received before the deadline, in log order; only the first response of
-     *     each organization applies
+     * @param responses the verified responses received before the deadline, in the order of the Kafka topic; only the
+     *     first response of each organization applies
      */
     static Decision decide(ResolvedPolicy policy, Collection<ReviewResponse> responses) {
         Map<OrganizationId, ReviewResponse> first = new LinkedHashMap<>();

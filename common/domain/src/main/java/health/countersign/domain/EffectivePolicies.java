@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Resolves the endorsement policies of one consortium document. Results are cached for the common case of cards whose
- * parties are the founders. Thread-safe.
+ * Determines which organizations must approve a change under one version of the consortium document. Results are cached
+ * for the common case in which a card's parties are the consortium's founding members. Thread-safe.
  */
 public final class EffectivePolicies {
     private record Authorship(Section section, OrganizationId author) {}

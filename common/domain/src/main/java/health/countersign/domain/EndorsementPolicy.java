@@ -19,16 +19,17 @@ public sealed interface EndorsementPolicy {
     String text();
 
     /**
-     * Resolves the policy for one card and author. Each role is replaced by the parties that have it, without
-     * duplicates and without the author.
+     * Turns this policy into one that names only concrete organizations, for one card and author. Each role is replaced
+     * by the parties that have it, without duplicates and without the author.
      *
      * @param roles the roles of each party of the card
      * @param author the organization to exclude; empty if there is no author, as for seals
-     * @throws UnsatisfiablePolicyException if no party has a required role, or a list can no longer reach its threshold
+     * @throws UnsatisfiablePolicyException if no party has a required role, or a list has too few elements left to
+     *     reach its threshold
      */
     ResolvedPolicy resolve(Map<OrganizationId, Set<Role>> roles, Optional<OrganizationId> author);
 
-    /** One organization by name. */
+    /** A policy that requires the approval of one named organization. */
     record Member(OrganizationId organization) implements EndorsementPolicy {
         @Override
         public String text() {
@@ -44,7 +45,10 @@ public sealed interface EndorsementPolicy {
         }
     }
 
-    /** All parties that have the given role. Allowed only inside a list. */
+    /**
+     * A policy term that stands for all parties with the given role. It is allowed only inside a list, such as {@code
+     * any(role:medical)}.
+     */
     record WithRole(Role role) implements EndorsementPolicy {
         @Override
         public String text() {

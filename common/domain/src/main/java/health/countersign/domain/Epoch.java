@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One version of a consortium together with all earlier versions. It defines the rules for validating one segment of a
- * lane. Immutable.
+ * The rules that apply to a lane while one version of the consortium document (members and policies) is in force. An
+ * epoch also gives access to all earlier versions. Immutable.
  */
 public final class Epoch {
     private final ConsortiumDocument document;
@@ -38,7 +38,9 @@ public final class Epoch {
         return new Epoch(consortium.document(), consortium.chain(), List.of(), Optional.empty());
     }
 
-    /** Returns the founding epoch without a ledger chain, for callers that do not need one. */
+    /**
+     * Returns the consortium's first epoch without information about the blockchain, for callers that do not need it.
+     */
     public static Epoch first(ConsortiumDocument document) {
         return new Epoch(document, Optional.empty(), List.of(), Optional.empty());
     }
@@ -63,7 +65,10 @@ public final class Epoch {
         return document.version().version();
     }
 
-    /** Returns the chain whose validators commit the lanes, or empty for a ledger without commit proofs. */
+    /**
+     * Returns the blockchain's identity and the nodes that sign its blocks, or empty for a ledger without commit
+     * proofs.
+     */
     public Optional<LedgerChain> chain() {
         return chain;
     }
@@ -115,20 +120,23 @@ public final class Epoch {
         return found;
     }
 
-    /** Returns the parties for a card that is opened for all current members. */
+    /** Returns the party list for a new card that is shared with all current members. */
     public Parties allMemberParties() {
         return members().stream().allMatch(founders::include) ? Parties.ALL : Parties.of(members());
     }
 
     /**
-     * Returns the parties as an explicit list. If no parties are listed, they are the founders, even if other members
-     * have joined since.
+     * Returns the parties as an explicit list. A card that lists no parties belongs to the consortium's founding
+     * members only, even if others have joined since.
      */
     public Parties explicitParties(Parties parties) {
         return parties.listed().isPresent() ? parties : founders;
     }
 
-    /** Returns whether the given parties include the organization, which may no longer be a member. */
+    /**
+     * Returns whether the organization is one of the given parties. It does not have to be a current member of the
+     * consortium.
+     */
     public boolean isParty(Parties parties, OrganizationId organization) {
         return explicitParties(parties).include(organization);
     }
@@ -143,7 +151,10 @@ public final class Epoch {
         return document.readers(section, explicitParties(parties));
     }
 
-    /** Returns the given parties together with the readers by consent. */
+    /**
+     * Returns the given parties plus the given readers, which are organizations that may read the card because the
+     * patient consented.
+     */
     public Parties withReaders(Parties parties, List<OrganizationId> readers) {
         return readers.isEmpty()
                 ? parties
@@ -152,14 +163,17 @@ public final class Epoch {
                         .toList());
     }
 
-    /** Returns the recipients of a change: the parties of its card and its readers by consent. */
+    /**
+     * Returns the recipients of a change: the parties of its card, and the organizations that may read it because the
+     * patient consented.
+     */
     public Parties addressees(Header header) {
         return withReaders(header.parties(), header.readers());
     }
 
     /**
-     * Returns the members that hold the data that a change erases, including its author, in ascending order. The list
-     * is empty if the change is not an erasure.
+     * Returns the members that have a copy of the data that an erasure deletes, in ascending order. The erasure's
+     * author is included. The list is empty if the change is not an erasure.
      */
     public List<OrganizationId> holders(Header header) {
         return header.erasure().stream()
@@ -179,8 +193,8 @@ public final class Epoch {
     }
 
     /**
-     * Returns the organizations for which the section's keys are encrypted on a card with the given parties, each with
-     * its encryption key.
+     * Returns the organizations that receive a section's keys on a card with the given parties. Each is mapped to its
+     * public encryption key.
      */
     public Map<OrganizationId, PublicKey> audience(Section section, Parties parties) {
         return readers(section, parties).stream()
@@ -190,18 +204,18 @@ public final class Epoch {
     }
 
     /**
-     * Resolves the endorsement policy for a change by the given author to a section of a card with the given parties.
+     * Determines which organizations must approve a change, given its section, its card's parties and its author.
      *
-     * @throws UnsatisfiablePolicyException if the parties cannot satisfy the policy, or could satisfy it without a
-     *     reader of the section
+     * @throws UnsatisfiablePolicyException if the parties cannot satisfy the section's policy, or could satisfy it
+     *     without a reader of the section
      */
     public ResolvedPolicy resolve(Section section, Parties parties, OrganizationId author) {
         return document.resolve(section, explicitParties(parties), author);
     }
 
     /**
-     * Resolves the endorsement policy of a change. An erasure needs the approval of all other holders, and any other
-     * change follows its section's policy.
+     * Determines which organizations must approve a change. An erasure needs the approval of every other member that
+     * has a copy of the data. Any other change follows its section's policy.
      *
      * @throws UnsatisfiablePolicyException if the policy cannot be satisfied
      */
@@ -247,9 +261,10 @@ public final class Epoch {
     }
 
     /**
-     * Returns whether amendments made since the header was created invalidate the change. This is the case if the
-     * author has a new key or may no longer write the section, the policy has changed or become unsatisfiable, a party
-     * has gained or lost read access to the section, or the keys in the change were encrypted for different readers.
+     * Returns whether the consortium document was amended, after the change was created, in a way that invalidates the
+     * change. Any of the following does so. The author has a new key or may no longer write to the section. The
+     * section's policy has changed or become unsatisfiable. A party has gained or lost read access to the section. The
+     * change creates keys, and their recipients have changed.
      */
     public boolean invalidates(Header header) {
         return at(header.consortium())

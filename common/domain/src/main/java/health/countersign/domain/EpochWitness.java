@@ -3,11 +3,11 @@ package health.countersign.domain;
 import java.util.Map;
 
 /**
- * A member's signed statement that it has seen a lane enter a new consortium version. It serves consumers that follow
- * the event log instead of the ledger.
+ * A member's signed statement that it has seen a new epoch start on a lane. Consumers that read only Kafka, and not the
+ * ledger, learn of the epoch from these statements.
  *
- * @param amendment the fingerprint of the amendment that introduced the version
- * @param signature made with the member's approval key in that version
+ * @param amendment the fingerprint of the amendment that started the epoch
+ * @param signature made with the member's approval key of the new epoch
  */
 public record EpochWitness(int lane, Digest amendment, OrganizationId organization, Signature signature) {
     /** Returns the bytes that the member signs. */

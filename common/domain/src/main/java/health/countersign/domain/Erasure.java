@@ -3,10 +3,10 @@ package health.countersign.domain;
 import java.util.List;
 
 /**
- * The scope of an erasure: the change's section or its whole card. An erasure has no content and needs the approval of
- * every holder.
+ * The scope of an erasure: one section or the whole card. An erasure is a change without content, and every
+ * organization that has a copy of the data must approve it.
  *
- * @param others the holders that are not parties of the card, in ascending order
+ * @param others the organizations that have a copy but are not parties of the card, in ascending order
  */
 public record Erasure(boolean wholeCard, List<OrganizationId> others) {
 

@@ -3,20 +3,21 @@ package health.countersign.domain;
 import java.util.Map;
 
 /**
- * A holder's signed statement that it has deleted all data covered by an erasure from its store.
+ * An organization's signed statement that it has deleted its copy of all data covered by an erasure.
  *
- * @param signature made with the holder's approval key at that time
+ * @param signature made with the approval key that the organization had when it signed
  */
 public record ErasureReceipt(ChangeId change, OrganizationId organization, Signature signature) {
 
-    /** Returns the bytes that the holder signs. */
+    /** Returns the bytes that an organization signs to confirm that it has deleted the erased data. */
     public static byte[] signedBytes(ChangeId change, OrganizationId organization) {
         return SigningDomain.ERASURE.bytes(
                 JsonTrees.object("v", 1L, "change", change.hex(), "organization", organization.value()));
     }
 
     /**
-     * Returns whether the receipt is signed with the organization's approval key of the given epoch or an earlier one.
+     * Returns whether this deletion confirmation has a valid signature. The organization's approval key of the given
+     * epoch or of any earlier one is accepted.
      */
     public boolean verifies(Epoch epoch, SignatureVerifier verifier) {
         byte[] bytes = signedBytes(change, organization);

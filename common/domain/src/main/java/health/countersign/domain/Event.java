@@ -52,8 +52,8 @@ public sealed interface Event {
     record ApprovalRefused(Refusal refusal) implements Event {}
 
     /**
-     * The validator requests a clock tick for an idle lane in which a deadline may have passed. The validator does not
-     * write to the response topic itself, so any member replies with {@link Ticked}.
+     * The validator asks for a clock tick on an idle lane, because a change's deadline may have passed. The validator
+     * does not write to the Kafka topic of approvals and refusals, so a member writes {@link Ticked} there.
      */
     record TimeAsked(int lane) implements Event {}
 
@@ -68,9 +68,9 @@ public sealed interface Event {
     }
 
     /**
-     * The next transaction of a lane was drafted.
+     * The validator built the next transaction of a lane, which the members now have to seal.
      *
-     * @param transaction the canonical JSON of the ledger transaction, without fulfillments and id
+     * @param transaction the canonical JSON of the ledger transaction, without fulfillments (signatures) and id
      */
     record BatchDrafted(BatchPosition batch, String transaction) implements Event {}
 
@@ -98,7 +98,8 @@ public sealed interface Event {
     record TransactionRefused(BatchPosition batch, String id, String error) implements Event {}
 
     /**
-     * The ledger committed a transaction, which is now the head of its lane. The event lists the valid changes in it.
+     * The ledger committed a transaction, which is now the latest in its lane. The event lists the transaction's valid
+     * changes.
      */
     record BatchCommitted(LedgerPosition position, Digest message, List<ChangeId> changes) implements Event {
         public BatchCommitted {
@@ -119,7 +120,8 @@ public sealed interface Event {
     record KeysAsked(KeyRequest request) implements Event {}
 
     /**
-     * A reader supplies the requested keys. The same Kafka record also carries the content that started the section.
+     * An organization that can read a section supplies its keys to another that requested them. The same Kafka record
+     * also carries the encrypted content of the change that created the keys.
      */
     record KeysGiven(Wrap index, Wrap section) implements Event {}
 
@@ -138,6 +140,6 @@ public sealed interface Event {
     /** A member has seen an epoch on the ledger. */
     record EpochEntered(EpochWitness witness) implements Event {}
 
-    /** A holder has deleted the data covered by an erasure. */
+    /** An organization confirmed that it has deleted its copy of the data covered by an erasure. */
     record ErasureConfirmed(ErasureReceipt receipt) implements Event {}
 }

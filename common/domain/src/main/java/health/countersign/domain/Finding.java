@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The result of a rule: a code from the public catalog and a JSON pointer (RFC 6901) into the content. An empty pointer
- * refers to the whole change. Codes and pointers are sent unencrypted, but messages and values never are.
+ * A defect that a review rule found in a change. It consists of a code from the public catalog of findings and a JSON
+ * pointer (RFC 6901) into the change's content. An empty pointer refers to the whole change. A finding is sent
+ * unencrypted, so it never contains a message or a value.
  */
 public record Finding(String code, String pointer) {
     private static final Pattern CODE = Pattern.compile("[a-z][a-z0-9-]{1,62}");
@@ -13,7 +14,7 @@ public record Finding(String code, String pointer) {
 
     public Finding {
         if (!CODE.matcher(code).matches() || !POINTER.matcher(pointer).matches()) {
-            throw new IllegalArgumentException("a finding must have a valid code and a valid JSON pointer");
+            throw new IllegalArgumentException("a review finding must have a valid code and a valid JSON pointer");
         }
     }
 

@@ -3,7 +3,7 @@ package health.countersign.domain;
 import java.util.List;
 
 /**
- * The new parties of a card after a change. The previous parties approve the change.
+ * The part of a change that replaces the parties of a card. The previous parties approve the change.
  *
  * @param parties the new parties, in ascending order; never empty
  * @param history whether all new parties may read earlier changes; they can always read the patient's identity
@@ -12,7 +12,7 @@ public record Handover(List<OrganizationId> parties, boolean history) {
     public Handover {
         parties = JsonTrees.ascending(parties, "parties");
         if (parties.isEmpty()) {
-            throw new IllegalArgumentException("a handover must name at least one party");
+            throw new IllegalArgumentException("a handover (a change to a card's parties) must name at least one party");
         }
     }
 

@@ -31,16 +31,16 @@ public final class HashChainVerifier {
     public record AuditVerdict(HashChain end, boolean isIntact, boolean hasCheckpoint, long redacted) {}
 
     /**
-     * Verifies the next row. Returns false if it differs from the row that was written. After that, all further rows
-     * are rejected.
+     * Verifies the next row of the log against its hash. Returns false if the row was modified, and then for every
+     * following row as well.
      */
     public boolean accept(HashChain position, Object row) {
         return advance(position, end.next(row).equals(position));
     }
 
     /**
-     * Accepts the next row without checking its hash, because its original text was redacted. The caller must have
-     * checked its current text. The hash of the following row still covers this row's hash.
+     * Accepts the next row of the log without checking its hash, because the row was redacted after it was hashed. The
+     * caller must have checked the redacted text. The following row's hash still covers this row's original hash.
      */
     public boolean acceptRedacted(HashChain position) {
         if (advance(position, position.length() == end.length() + 1)) {

@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The signed, unencrypted part of a change, on which its author, its reviewers and the ledger agree. The content is
- * stored separately and is bound by {@code commitment} and {@code content}.
+ * The signed, unencrypted metadata of a change. The change's content is encrypted and stored separately. The hashes in
+ * {@code commitment} and {@code content} bind it to the header.
  *
- * @param parties the parties of the card before the change, or its initial parties if the change opens it
+ * @param parties the parties of the card before the change, or its initial parties if the change creates the card
  * @param touches the keys that the change touches, sorted by key; at least one and at most {@value #MAX_TOUCHES}
  * @param requires changes of the same card that must be committed before or with this one, in ascending order
- * @param commitment the Merkle root over the salted leaves of the content
+ * @param commitment the hash that covers the Merkle tree of the content's salted fields
  * @param content the digest of the ciphertext and the id of the section key that encrypts it
- * @param policy the text of the section's current endorsement policy
- * @param deadline the latest broker append time at which a review response is accepted, with millisecond precision
+ * @param policy the text of the section's current endorsement policy, which defines who must approve
+ * @param deadline the latest Kafka append time at which an approval or refusal is accepted, with millisecond precision
  * @param nonce 128 random bits, so that proposing the same content twice creates two changes
  * @param extensions the fields that version 1 of the format does not have
  */
@@ -42,8 +42,8 @@ public record Header(
     public static final int MAX_TOUCHES = 256;
 
     /**
-     * The maximum time until a deadline. Code that checks another organization's deadline must add a tolerance for
-     * clock skew.
+     * The maximum time from now to a change's review deadline. Code that checks a deadline set by another organization
+     * must add a tolerance for clock skew.
      */
     public static final Duration MAX_DEADLINE = Duration.ofDays(30);
 
@@ -52,12 +52,12 @@ public record Header(
         touches = List.copyOf(touches);
         if (touches.isEmpty() || touches.size() > MAX_TOUCHES || requires.size() > MAX_TOUCHES) {
             throw new InvalidChangeException(
-                    "a change must touch 1 to %d entries and facts, and can require at most %d other changes"
+                    ("a change must affect 1 to %d items (resources, or one-time events such as a" + " payment), and can depend on at most %d other changes")
                             .formatted(MAX_TOUCHES, MAX_TOUCHES));
         }
         JsonTrees.ascending(touches.stream().map(Touch::key).toList(), "touches");
         if (!extensions.group().isEmpty() && !extensions.group().contains(commitment)) {
-            throw new IllegalArgumentException("a change's group must include the change itself");
+            throw new IllegalArgumentException("a group of changes that are committed together must list each of its changes, but" + " this change is missing");
         }
         deadline = Instant.ofEpochMilli(deadline.toEpochMilli());
     }
@@ -96,7 +96,10 @@ public record Header(
         return extensions.erasure();
     }
 
-    /** Returns whether both changes belong to the same group. */
+    /**
+     * Returns whether both changes belong to the same group, a set of changes that are committed together or not at
+     * all.
+     */
     public boolean inSameGroup(Header other) {
         return !group().isEmpty()
                 && group().equals(other.group())
@@ -104,7 +107,10 @@ public record Header(
                 && author.equals(other.author);
     }
 
-    /** Returns the zero-based index of this change in its group, or -1 if it has no group. */
+    /**
+     * Returns the zero-based index of this change in its group (changes that are committed together), or -1 if it has
+     * no group.
+     */
     public int indexInGroup() {
         return group().indexOf(commitment);
     }
@@ -116,14 +122,17 @@ public record Header(
                 .orElseGet(() -> EnumSet.noneOf(Section.class));
     }
 
-    /** Returns the changes that this one depends on: its explicit requirements and the base of every touch. */
+    /**
+     * Returns the changes that this one depends on: those listed in {@code requires}, and those that wrote the previous
+     * version of anything it touches.
+     */
     public Set<ChangeId> dependencies() {
         Set<ChangeId> dependencies = new HashSet<>(requires);
         touches.forEach(touch -> touch.base().ifPresent(dependencies::add));
         return dependencies;
     }
 
-    /** Returns whether this change opens its card. */
+    /** Returns whether this change creates its card. */
     public boolean opensCard() {
         return touchesNew(TouchKey.structural(card, TouchKey.CARD));
     }
@@ -139,15 +148,15 @@ public record Header(
     }
 
     /**
-     * Returns this change's touch of a structural key such as {@link TouchKey#CARD} or {@link TouchKey#keys}, if it has
-     * one.
+     * Returns this change's touch of the given name, if it has one. The name must be one whose key needs no secret,
+     * such as {@link TouchKey#CARD} or {@link TouchKey#keys}.
      */
     public Optional<Touch> structuralTouch(String name) {
         TouchKey key = TouchKey.structural(card, name);
         return touches.stream().filter(touch -> touch.key().equals(key)).findFirst();
     }
 
-    /** Returns the card's new parties if this change opens the card or hands it over. */
+    /** Returns the card's new parties if this change creates the card or replaces its parties. */
     public Optional<Parties> newParties() {
         return opensCard() ? Optional.of(parties) : handover().map(next -> Parties.of(next.parties()));
     }
@@ -165,8 +174,8 @@ public record Header(
     }
 
     /**
-     * Returns the JSON tree to which the ciphertext is bound: the header without {@code commitment} and {@code
-     * content}.
+     * Returns the header as a JSON tree without {@code commitment} and {@code content}. The encryption of the content
+     * is bound to this tree.
      */
     public Map<String, Object> boundTree() {
         Map<String, Object> tree = JsonTrees.object(

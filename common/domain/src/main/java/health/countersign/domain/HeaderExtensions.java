@@ -7,12 +7,13 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The fields that only a version 2 header has. Each requires its {@link ProtocolFeature}.
+ * The fields that only a version 2 header has. Each may be used only if its {@link ProtocolFeature} is enabled.
  *
- * @param handover the new parties of the card, if the change is a handover
- * @param readers the organizations that are not parties but may read this and all earlier changes by the patient's
- *     consent, in ascending order
- * @param group the commitments of all changes in this change's group, in order; empty if there is no group
+ * @param handover the new parties of the card, if the change replaces them
+ * @param readers the organizations that are not parties, but may read this and all earlier changes because the patient
+ *     consented, in ascending order
+ * @param group the content hashes (commitments) of all changes that must be committed together, including this one, in
+ *     order; empty if there is no such group
  * @param erasure the scope of the erasure, if the change is one; an erasure has no other extension
  */
 public record HeaderExtensions(
@@ -22,7 +23,7 @@ public record HeaderExtensions(
     public static final HeaderExtensions NONE =
             new HeaderExtensions(Optional.empty(), List.of(), List.of(), Optional.empty());
 
-    /** The maximum number of changes in a group. */
+    /** The maximum number of changes in a group, whose changes are committed together or not at all. */
     public static final int MAX_GROUP = 8;
 
     private static final String HANDOVER = "handover";
@@ -38,7 +39,7 @@ public record HeaderExtensions(
         }
         if (erasure.isPresent() && (handover.isPresent() || !readers.isEmpty() || !group.isEmpty())) {
             throw new IllegalArgumentException(
-                    "an erasure cannot be combined with a handover, readers by consent or a group");
+                    "an erasure cannot also change the card's parties, name organizations that read by" + " patient consent, or belong to a group of changes");
         }
     }
 

@@ -1,6 +1,6 @@
 package health.countersign.domain;
 
-/** The id of a section key or index key: the SHA-256 of the key, 64 lower-case hex digits. */
+/** The id of one of a section's symmetric keys: the SHA-256 of the key, as 64 lower-case hex digits. */
 public record KeyId(String hex) implements Comparable<KeyId> {
     public KeyId {
         Hex.require(hex, 32, "a key id");

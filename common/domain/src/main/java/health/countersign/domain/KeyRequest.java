@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A request from a reader of a card's section to the other readers for the section's keys and, optionally, missing
- * contents.
+ * A request for the keys of a card's section, which one organization sends to the others that can read the section. It
+ * can also ask for the encrypted content of changes.
  *
- * @param contents the committed changes of the section whose ciphertexts the reader lacks, at most {@value
+ * @param contents the committed changes of the section whose ciphertext the requester lacks, at most {@value
  *     #MAX_CONTENTS}
- * @param attempt the number of earlier requests; each attempt selects a different reader to respond first
+ * @param attempt the number of earlier requests; each attempt selects a different organization to respond first
  */
 public record KeyRequest(
         ConsortiumVersion consortium,
@@ -19,14 +19,16 @@ public record KeyRequest(
         List<ChangeId> contents,
         int attempt,
         Signature signature) {
-    /** The maximum number of contents per request. A reader that lacks more sends further requests. */
+    /**
+     * The maximum number of changes whose content one request can ask for. An organization that lacks more sends
+     * further requests.
+     */
     public static final int MAX_CONTENTS = 500;
 
     public KeyRequest {
         contents = JsonTrees.ascending(contents, "contents");
         if (contents.size() > MAX_CONTENTS || attempt < 0) {
-            throw new IllegalArgumentException("a key request must list at most " + MAX_CONTENTS
-                    + " contents, and 'attempt' must not be negative");
+            throw new IllegalArgumentException("a key request can ask for the content of at most " + MAX_CONTENTS + " changes, and 'attempt' must not be negative");
         }
     }
 

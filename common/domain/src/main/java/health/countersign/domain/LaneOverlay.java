@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A mutable lane state that layers additional changes over an underlying state. It holds the earlier changes of a batch
- * during validation, or a whole lane from its genesis.
+ * A lane state to which changes can be applied in memory, without modifying the underlying state. It is used to
+ * validate each change of a batch against the preceding ones, and to replay a whole lane from its first transaction.
  */
 public final class LaneOverlay implements LaneState {
     private record CardKey(CardId card, TouchKey key) {}
 
-    /** The number of a card's changes in the overlay, and the last of them. */
+    /** The number of changes that were applied to one card in memory, and the id of the last one. */
     private record PendingChanges(long count, ChangeId last) {}
 
     private final LaneState base;
@@ -54,7 +54,7 @@ public final class LaneOverlay implements LaneState {
         version = next;
     }
 
-    /** Advances the head of the lane to the given transaction. */
+    /** Makes the given transaction the lane's latest, and increments the sequence number. */
     public void advance(String transaction) {
         head = transaction;
         seq++;

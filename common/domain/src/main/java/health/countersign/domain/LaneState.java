@@ -2,17 +2,23 @@ package health.countersign.domain;
 
 import java.util.Optional;
 
-/** The ledger state of one lane up to its head. It provides all the history that sealing and verification need. */
+/**
+ * The state of one lane as of its latest ledger transaction (the head). It provides all the history needed to validate
+ * the next batch.
+ */
 public interface LaneState {
     int lane();
 
-    /** Returns the id of the transaction whose output is unspent, as 64 lower-case hex digits. */
+    /**
+     * Returns the id of the lane's latest transaction, as 64 lower-case hex digits. The next transaction spends its
+     * output.
+     */
     String head();
 
-    /** Returns the position of the head, which is 0 for the genesis transaction. */
+    /** Returns the position of the lane's latest transaction. The first (genesis) transaction has position 0. */
     long seq();
 
-    /** Returns the version of the consortium document that applies after the head. */
+    /** Returns the version of the consortium document that applies to the lane's next transaction. */
     long version();
 
     boolean committed(ChangeId change);
@@ -23,6 +29,6 @@ public interface LaneState {
     /** Returns the sequence number for the next change of the card. */
     CardSequenceNumber next(CardId card);
 
-    /** Returns the parties of a card, or empty if the card has not been opened. */
+    /** Returns the parties of a card, or empty if the card does not exist. */
     Optional<Parties> parties(CardId card);
 }

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * The parts of an entry that can be disclosed individually. Each entry contributes these leaves to the commitment, in
- * this order.
+ * The fields of an entry (a FHIR resource on a card) that can be disclosed individually. Each becomes one leaf in the
+ * Merkle tree of the change's content, in this order.
  */
 public enum LeafField {
     /** The exact bytes of the entry. */
@@ -14,7 +14,10 @@ public enum LeafField {
     TYPE,
     /** FHIR logical id. */
     ID,
-    /** The {@code system|code} of each coding of the service or finding, one per line; empty if there is none. */
+    /**
+     * The codings of the resource's clinical service or finding, each as {@code system|code} on its own line; empty if
+     * there are none.
+     */
     CODE,
     /** The start and end as given in the resource, joined by {@code /}; empty if there is no period. */
     PERIOD,
@@ -27,7 +30,7 @@ public enum LeafField {
         return JsonTrees.byWireName(values(), LeafField::wire, wire, "field");
     }
 
-    /** Returns the zero-based index of this leaf among the leaves of its entry. */
+    /** Returns the zero-based index of this field among the Merkle tree leaves of one resource. */
     public int position() {
         return Arrays.binarySearch(values(), this);
     }

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The blockchain of a consortium's ledger and the validators that may commit blocks to it. Block proofs are verified
- * against it.
+ * Identifies the ledger's blockchain and the nodes (Tendermint validators) that may sign its blocks. Block proofs are
+ * verified against these nodes' keys.
  *
  * @param chain the chain id, as in Tendermint's genesis file
- * @param validators all validators, sorted by address, which is the order in which blocks hash them
+ * @param validators all Tendermint validators, sorted by address, which is the order in which blocks hash them
  */
 public record LedgerChain(String chain, List<Validator> validators) {
     private static final int MAX_CHAIN_ID_LENGTH = 50;
@@ -24,12 +24,12 @@ public record LedgerChain(String chain, List<Validator> validators) {
             throw new IllegalArgumentException("a chain id must be 1 to 50 visible ASCII characters");
         }
         if (validators.isEmpty() || validators.size() > MAX_VALIDATORS || keys.size() != validators.size()) {
-            throw new IllegalArgumentException("a chain must have 1 to 256 validators, without duplicates");
+            throw new IllegalArgumentException("the ledger must have 1 to 256 Tendermint validators, each with a different key");
         }
     }
 
     /**
-     * A validator that may vote for blocks.
+     * A ledger node that may vote for blocks (a Tendermint validator).
      *
      * @param power the voting power, from 1 to 2^40
      */
@@ -38,7 +38,7 @@ public record LedgerChain(String chain, List<Validator> validators) {
 
         public Validator {
             if (power < 1 || power > MAX_POWER) {
-                throw new IllegalArgumentException("a validator's voting power must be between 1 and 2^40");
+                throw new IllegalArgumentException("a Tendermint validator's voting power must be between 1 and 2^40");
             }
         }
 
@@ -52,12 +52,12 @@ public record LedgerChain(String chain, List<Validator> validators) {
         }
     }
 
-    /** Returns the total voting power of all validators. */
+    /** Returns the total voting power of all Tendermint validators. */
     public long power() {
         return validators.stream().mapToLong(Validator::power).sum();
     }
 
-    /** Returns the JSON tree that is stored in the annex. */
+    /** Returns this chain as the JSON tree that is stored in the consortium file and in amendments. */
     public Map<String, Object> tree() {
         return JsonTrees.object("chain", chain, "validators", JsonTrees.list(validators, Validator::tree));
     }

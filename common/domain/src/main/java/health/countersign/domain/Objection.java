@@ -3,7 +3,10 @@ package health.countersign.domain;
 import java.util.List;
 import java.util.Optional;
 
-/** An organization's signed statement that it cannot seal a batch, with the violated conditions. */
+/**
+ * An organization's signed statement that it will not seal a batch. It lists the validation rules that the batch
+ * violates.
+ */
 public record Objection(
         BatchPosition batch, OrganizationId organization, List<Violation> violations, Signature signature) {
     /** The maximum number of violations in an objection. */
@@ -12,7 +15,7 @@ public record Objection(
     public Objection {
         violations = List.copyOf(violations);
         if (violations.isEmpty() || violations.size() > MAX_VIOLATIONS) {
-            throw new IllegalArgumentException("an objection must list 1 to " + MAX_VIOLATIONS + " violations");
+            throw new IllegalArgumentException("an objection to a batch must list 1 to " + MAX_VIOLATIONS + " violated conditions");
         }
     }
 

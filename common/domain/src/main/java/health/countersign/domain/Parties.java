@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The organizations that share a card. If none are listed, the parties are the consortium's founders, regardless of
- * later members.
+ * The organizations that share a card. If the list is absent, the parties are the consortium's founding members,
+ * excluding any that joined afterward.
  */
 public record Parties(Optional<List<OrganizationId>> listed) {
-    /** All founders of the consortium. */
+    /** The parties of a card that lists none: all founding members of the consortium. */
     public static final Parties ALL = new Parties(Optional.empty());
 
     public Parties {
@@ -21,8 +21,8 @@ public record Parties(Optional<List<OrganizationId>> listed) {
     }
 
     /**
-     * Returns whether the organization is a party. The result is reliable only for founders; for other organizations,
-     * use {@link Epoch#isParty}.
+     * Returns whether the organization is a party. If no parties are listed, this is true for any organization,
+     * although only the founding members are parties. For other organizations, use {@link Epoch#isParty}.
      */
     public boolean include(OrganizationId organization) {
         return listed.map(list -> Collections.binarySearch(list, organization) >= 0)

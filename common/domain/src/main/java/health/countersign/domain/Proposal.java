@@ -1,6 +1,9 @@
 package health.countersign.domain;
 
-/** A change waiting for its quorum: the header and its author's signature over it. */
+/**
+ * A change that is waiting for enough approvals. It consists of the change's header and the author's signature over the
+ * header.
+ */
 public record Proposal(ChangeId id, Header header, Signature signature) {
     public Proposal {
         if (!id.equals(ChangeId.of(header))) {

@@ -4,19 +4,28 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** A feature that version 1 of the format does not have. It may be used once an {@link Amendment} enables it. */
+/**
+ * An optional feature that version 1 of the protocol does not have. It may be used once the members have enabled it in
+ * an {@link Amendment} to the consortium document.
+ */
 public enum ProtocolFeature {
-    /** Entries that refer to files stored outside the event log. */
+    /** Allows a card's resources to refer to files that are stored outside Kafka. */
     ATTACHMENTS,
-    /** Changes that name {@link HeaderExtensions#readers}. */
+    /**
+     * Allows a change to name organizations that are not parties, but may read the card because the patient consented.
+     * See {@link HeaderExtensions#readers}.
+     */
     CONSENT,
-    /** Changes that are an {@link Erasure}. */
+    /** Allows changes that erase a section or a whole card. See {@link Erasure}. */
     ERASURE,
-    /** Changes that are committed together or not at all. See {@link HeaderExtensions#group}. */
+    /** Allows groups of changes that are committed together or not at all. See {@link HeaderExtensions#group}. */
     GROUPS,
-    /** Changes that replace the parties of a card. See {@link Handover}. */
+    /** Allows changes that replace the parties of a card. See {@link Handover}. */
     HANDOVER,
-    /** Batches assign each change a {@link CardSequenceNumber}. Once enabled, this is mandatory. */
+    /**
+     * Makes batches number the changes of each card; see {@link CardSequenceNumber}. Once this feature is enabled,
+     * every change must have a number.
+     */
     NUMBERS;
 
     private final String wire = name().toLowerCase(Locale.ROOT);

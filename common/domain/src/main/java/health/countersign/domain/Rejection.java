@@ -5,7 +5,7 @@ import java.util.Map;
 
 /** The reason why a proposal was rejected, with the evidence that any member needs to verify it. */
 public sealed interface Rejection {
-    /** The human-readable description of each code. */
+    /** The human-readable description of each rejection code. */
     Map<String, String> DESCRIPTIONS = Map.of(
             "refused", "Too many organizations refused the change, so it can no longer get the required approvals.",
             "stale", "Another change based on the same version was committed first.",
@@ -18,7 +18,7 @@ public sealed interface Rejection {
 
     Map<String, Object> tree();
 
-    /** The quorum can no longer be reached because the listed organizations refused. */
+    /** The change can no longer get enough approvals, because the listed organizations refused it. */
     record Refused(List<OrganizationId> refusing) implements Rejection {
         public Refused {
             refusing = List.copyOf(refusing);
@@ -35,7 +35,7 @@ public sealed interface Rejection {
         }
     }
 
-    /** Another change of the same base was committed first. */
+    /** The change lost a conflict: another change that modifies the same version of the data was committed first. */
     record Stale(ChangeId winner) implements Rejection {
         @Override
         public String code() {
@@ -61,7 +61,7 @@ public sealed interface Rejection {
         }
     }
 
-    /** Enough organizations objected to sealing the change because it violates the given condition. */
+    /** The change cannot be sealed. Too many organizations objected that it violates the given condition. */
     record Unsealable(BatchCondition condition, List<OrganizationId> objecting) implements Rejection {
         public Unsealable {
             objecting = List.copyOf(objecting);

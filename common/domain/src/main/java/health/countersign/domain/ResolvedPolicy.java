@@ -8,7 +8,7 @@ import java.util.TreeSet;
 
 /** An {@link EndorsementPolicy} resolved for one card and author, so that it names only organizations and no roles. */
 public sealed interface ResolvedPolicy {
-    /** The maximum number of signers. A ledger node would not accept a condition with more. */
+    /** The maximum number of signers in a policy. A ledger node would reject a spending condition with more keys. */
     int MAX_LEAVES = 64;
 
     boolean satisfiedBy(Set<OrganizationId> organizations);
@@ -17,8 +17,8 @@ public sealed interface ResolvedPolicy {
     Set<OrganizationId> organizations();
 
     /**
-     * Selects available organizations that satisfy the policy, preferring the lowest ids and taking only as many parts
-     * from each list as it needs. Returns empty if they cannot satisfy the policy.
+     * Selects, from the available organizations, a subset that satisfies the policy. Each threshold takes only as many
+     * sub-policies as it needs, preferring the lowest organization ids. Returns empty if there is no such subset.
      */
     Optional<Set<OrganizationId>> choose(Set<OrganizationId> available);
 
@@ -29,7 +29,7 @@ public sealed interface ResolvedPolicy {
         return satisfiedBy(rest);
     }
 
-    /** One organization. */
+    /** A policy that requires the approval of one organization. */
     record Single(OrganizationId organization) implements ResolvedPolicy {
         @Override
         public boolean satisfiedBy(Set<OrganizationId> organizations) {
@@ -47,7 +47,7 @@ public sealed interface ResolvedPolicy {
         }
     }
 
-    /** Requires a minimum number of distinct sub-policies. */
+    /** A policy that is satisfied if at least {@code needed} of its distinct sub-policies are. */
     record Threshold(int needed, List<ResolvedPolicy> of) implements ResolvedPolicy {
         public Threshold {
             of = List.copyOf(of);

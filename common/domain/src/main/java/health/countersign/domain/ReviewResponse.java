@@ -7,11 +7,15 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * An organization's signed approval or refusal of a proposal. Only its first response to a change applies. This type
- * defines all three encodings: the signed bytes, the event in the log, and the tuple in a batch.
+ * An organization's signed approval or refusal of a proposed change. Only an organization's first response to a change
+ * applies. This type defines all three encodings of a response: the signed bytes, the Kafka event, and the JSON array
+ * in a batch.
  */
 public sealed interface ReviewResponse {
-    /** The maximum number of findings in a response, so that responses fit in a batch. */
+    /**
+     * The maximum number of findings (defects that review rules reported) in one approval or refusal. The limit ensures
+     * that responses fit in a batch.
+     */
     int MAX_FINDINGS = 32;
 
     ChangeId change();
@@ -30,12 +34,12 @@ public sealed interface ReviewResponse {
         return fold(ApprovalGiven::new, ApprovalRefused::new);
     }
 
-    /** Returns the response's event as a JSON tree, which is the format used in the event log and in stores. */
+    /** Returns this response's event as a JSON tree, the format used in Kafka and in databases. */
     default Map<String, Object> tree() {
         return EventSerializer.of(event());
     }
 
-    /** Strictly parses the format used in the event log and in stores. */
+    /** Strictly parses an approval or refusal from the JSON format used in Kafka and in databases. */
     static ReviewResponse of(Object tree) {
         Event event = EventSerializer.read(tree);
         if (event instanceof ApprovalGiven given) {
@@ -47,7 +51,9 @@ public sealed interface ReviewResponse {
         throw new MalformedException("/type", "expected an approval or a refusal");
     }
 
-    /** An approval of a change. Its remarks are findings that did not prevent the approval. */
+    /**
+     * An approval of a change. Its remarks are defects that the review found, but that did not prevent the approval.
+     */
     record Approval(
             ChangeId change, OrganizationId organization, Basis basis, List<Finding> remarks, Signature signature)
             implements ReviewResponse {
@@ -176,7 +182,10 @@ public sealed interface ReviewResponse {
                             tuple.get(2)));
         }
 
-        /** Returns the tuple that is stored when the refusal is in a later batch than its change. */
+        /**
+         * Returns the JSON array that stores a refusal which arrived after its change was already in a batch. Unlike
+         * the regular array, it includes the change id.
+         */
         List<Object> lateTuple() {
             return List.of(
                     change.hex(), organization.value(), JsonTrees.list(reasons, Finding::tree), signature.base64());
@@ -195,7 +204,7 @@ public sealed interface ReviewResponse {
     private static List<Finding> requireWithinLimit(List<Finding> findings) {
         if (findings.size() > MAX_FINDINGS) {
             throw new IllegalArgumentException(
-                    "an approval or refusal must have at most " + MAX_FINDINGS + " findings");
+                    "an approval or refusal must have at most " + MAX_FINDINGS + " remarks or reasons");
         }
         return List.copyOf(findings);
     }

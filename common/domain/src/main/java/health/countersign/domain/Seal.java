@@ -1,4 +1,7 @@
 package health.countersign.domain;
 
-/** An organization's signature over the ledger's signing message of a batch, made with its seal key. */
+/**
+ * An organization's signature on a batch. It is made with the organization's seal key, over the digest that the ledger
+ * requires a transaction's signers to sign.
+ */
 public record Seal(BatchPosition batch, OrganizationId organization, Signature signature) {}

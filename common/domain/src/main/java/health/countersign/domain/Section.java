@@ -2,7 +2,7 @@ package health.countersign.domain;
 
 import java.util.Locale;
 
-/** A part of a card with one policy and one set of readers. */
+/** A part of a card that has its own readers and its own policy for approving changes. */
 public enum Section {
     IDENTITY,
     MEDICAL,

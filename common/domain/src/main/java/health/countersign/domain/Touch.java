@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A key that a change touches, with its base: the change that the author saw as the key's current version. The base is
- * empty for a new key.
+ * One item that a change modifies, identified by an opaque key. {@code base} is the earlier change that the author saw
+ * as the item's current version, and is empty for a new item.
  */
 public record Touch(TouchKey key, Optional<ChangeId> base) {
     List<Object> tree() {

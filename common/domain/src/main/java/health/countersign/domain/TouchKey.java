@@ -5,11 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * An opaque identifier of an entry or fact that a change touches: 16 bytes as 32 lower-case hex digits. Only one change
- * may follow a given base of a key, so conflicts can be detected without reading the content.
+ * An opaque identifier of something that a change touches: a resource, or a one-time event such as paying a claim. It
+ * is 16 bytes, written as 32 lower-case hex digits. Two changes conflict if they modify the same version of the same
+ * key, so conflicts can be detected without reading the content.
  */
 public record TouchKey(String hex) implements Comparable<TouchKey> {
-    /** The name of the fact that a card has been opened. */
+    /** The name that a change touches when it creates a card or replaces the card's parties. */
     public static final String CARD = "card";
 
     public TouchKey {
@@ -17,28 +18,29 @@ public record TouchKey(String hex) implements Comparable<TouchKey> {
     }
 
     /**
-     * Derives the key of an entry ({@code Observation/123}) or a fact ({@code paid|<claim>}) from a section's index
-     * key.
+     * Derives a touch key from a name, using the section's secret index key. The name identifies a resource ({@code
+     * Observation/123}) or a one-time event ({@code paid|<claim>}).
      */
     public static TouchKey of(byte[] indexKey, String name) {
         return first16(Sha256.hmac(indexKey, name.getBytes(StandardCharsets.UTF_8)));
     }
 
     /**
-     * Derives the key for {@link #CARD}, {@link #keys} or {@link #erasure}. It needs no secret, so anyone can compute
-     * it.
+     * Derives the touch key for one of the names {@link #CARD}, {@link #keys} and {@link #erasure}. No secret is
+     * involved, so anyone can compute it.
      */
     public static TouchKey structural(CardId card, String name) {
         return first16(Sha256.of(SigningDomain.TOUCH.bytes(List.of(card.value(), name))));
     }
 
-    /** Returns the name of the fact that a section has keys. */
+    /** Returns the name that a change touches when it creates or rotates a section's keys. */
     public static String keys(Section section) {
         return "keys|" + section.wire();
     }
 
     /**
-     * Returns the name of the fact that a section was erased. The erasure of a whole card uses the identity section.
+     * Returns the name that a change touches when it erases a section. The erasure of a whole card uses the identity
+     * section.
      */
     public static String erasure(Section section) {
         return "erasure|" + section.wire();

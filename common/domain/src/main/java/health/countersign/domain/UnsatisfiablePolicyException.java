@@ -1,8 +1,8 @@
 package health.countersign.domain;
 
 /**
- * Thrown when a policy cannot be satisfied for some author or parties, or can be satisfied without the approval of a
- * reader.
+ * Thrown when an endorsement policy is unusable for a given author or set of parties. Either it cannot be satisfied, or
+ * it can be satisfied without any approver that is able to read the content.
  */
 public final class UnsatisfiablePolicyException extends IllegalArgumentException {
     public UnsatisfiablePolicyException(String part) {
@@ -11,8 +11,7 @@ public final class UnsatisfiablePolicyException extends IllegalArgumentException
 
     /** Creates the exception for a policy that organizations could satisfy without reading the content. */
     UnsatisfiablePolicyException(Section section, OrganizationId author) {
-        super(("the policy of section %s can be satisfied without approval from any organization that can"
-                        + " read the section (author %s)")
+        super(("the endorsement policy of section %s is invalid:" + " a change by %s could be approved without any approver being able to read it")
                 .formatted(section, author));
     }
 }

@@ -22,9 +22,9 @@ public record Wrap(
 
     /** The purpose of the wrapped key. */
     public enum Purpose {
-        /** Derives touch keys from the names of entries and facts. This key is never rotated. */
+        /** The key from which touch keys are derived. It is never rotated. */
         INDEX,
-        /** Derives the keys that encrypt content. */
+        /** The key from which the content encryption keys are derived. */
         SECTION;
 
         public String wire() {

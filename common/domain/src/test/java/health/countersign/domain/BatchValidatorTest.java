@@ -205,7 +205,8 @@ class BatchValidatorTest {
     }
 
     /**
-     * The insurer's approval alone satisfies the policy for the hospital's changes, but the insurer cannot read them.
+     * The policy would let the insurer alone approve the hospital's change. The change must be rejected, because the
+     * insurer cannot read it.
      */
     @Test
     void rejectsChangeEndorsedWithoutAnyReader() {

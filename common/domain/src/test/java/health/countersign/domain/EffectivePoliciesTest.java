@@ -28,8 +28,8 @@ class EffectivePoliciesTest {
     }
 
     /**
-     * These policies require a reader for any set of parties, so the reader check invalidates no change that they
-     * endorsed.
+     * Under the sample policies, every set of approvers already includes a reader of the section. The check for a
+     * reading approver therefore never invalidates a change that these policies endorsed.
      */
     @ParameterizedTest
     @EnumSource(Section.class)

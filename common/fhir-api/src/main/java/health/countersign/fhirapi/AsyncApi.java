@@ -51,10 +51,7 @@ record AsyncApi(StoreExecutor store, FhirRequestParser requests, FhirWriter writ
                 .onFailure(context::fail);
     }
 
-    /**
-     * Requires that the caller may see a change. For a patient's token, a change of another patient's card does not
-     * exist.
-     */
+    /** Responds with 404 if the caller has a patient's token and the change is on another patient's card. */
     private static void requireVisible(Session session, Caller caller, ChangeId change) {
         Optional<Set<CardId>> own =
                 caller.patient().filter(patient -> !hasStaffScope(caller)).map(new JoinedCards(session)::ofPatient);

@@ -35,20 +35,28 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Stores the files of a request before it is planned, and replaces them in its resources with file references. */
+/**
+ * Moves the attachments of a FHIR write request into the file store, before the request is processed further. The
+ * resources get file references instead.
+ */
 record AttachmentExtractor(StoreExecutor store, AttachmentFiles files, BinaryUploadService uploads) {
     private static final Pattern FILE = Pattern.compile("[0-9a-f]{64}");
 
-    /** A larger resource cannot fit in a change, because it is base64-encoded twice. */
+    /**
+     * The maximum size of a resource in bytes. A larger one does not fit in a Kafka record, because it is
+     * base64-encoded twice.
+     */
     private static final int MAX_RESOURCE_BYTES = EventLog.MAX_RECORD_BYTES / 16 * 9;
 
     /**
+     * A Bundle whose attachments have been moved to the file store.
+     *
      * @param responses the response entries for the Binaries, by index; in the Bundle they look like reads, so that
      *     they are not written to a card
      */
     record Extraction(BundleRequest bundle, Map<Integer, ObjectNode> responses) {}
 
-    /** Returns the file that the id of a Binary refers to. */
+    /** Parses the id of a Binary as the hash that names its file. Returns empty if the id is not such a hash. */
     static Optional<Digest> file(String id) {
         return Optional.of(id).filter(FILE.asMatchPredicate()).map(Digest::new);
     }
@@ -104,8 +112,8 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFiles files, BinaryUpl
     }
 
     /**
-     * Returns whether an entry may have files to extract. This check avoids parsing most resources, and stores nothing
-     * for a caller that may not write the entry.
+     * Returns whether a Bundle entry may have attachments to extract. This quick check avoids parsing most resources.
+     * It returns false if the caller may not write the entry, so that no file is stored for it.
      */
     private static boolean mayHaveFiles(BundleRequest bundle, Entry entry, Map<String, Binary> bundled) {
         String text = new String(entry.resource().orElse(new byte[0]), StandardCharsets.ISO_8859_1);
@@ -136,8 +144,8 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFiles files, BinaryUpl
     }
 
     /**
-     * Resolves a resource's links to Binaries. Lenient mode allows unknown ones, because imported records refer to
-     * Binaries on other servers.
+     * Adds file references to a resource's links to Binaries. An unknown Binary is an error, except in lenient mode,
+     * because imported records refer to Binaries on other servers.
      */
     private static byte[] link(Session session, Sender sender, byte[] resource, Map<String, Binary> bundled) {
         Function<Digest, Optional<Binary>> lookup = file -> {
@@ -152,7 +160,10 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFiles files, BinaryUpl
                 .apply(resource);
     }
 
-    /** Requires that all referenced files are stored here. Otherwise other members would wait for them forever. */
+    /**
+     * Fails unless this server stores every attachment file that the resource references. Other members would wait
+     * forever for a missing file.
+     */
     private Future<byte[]> requireFiles(byte[] resource) {
         return SequentialFutures.each(
                         Attachment.findAll(resource),

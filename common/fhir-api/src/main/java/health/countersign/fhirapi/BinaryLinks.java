@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Adds a file reference next to each {@code url} that points to a Binary on this server. Readers need it to fetch and
- * decrypt the file.
+ * Adds a file reference next to each {@code url} that points to a Binary on this server. Other organizations need the
+ * reference to fetch and decrypt the file.
  *
  * @param bundled the Binaries of the same Bundle, by their {@code fullUrl} and their ids in the Bundle
  * @param lookup looks up a stored Binary; an empty result leaves the link unchanged

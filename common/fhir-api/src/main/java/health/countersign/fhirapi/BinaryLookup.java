@@ -28,7 +28,11 @@ record BinaryLookup(Session session, Caller caller) {
 
     private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w.+-]{1,100}/[\\w.+-]{1,100}(;[ -~]{0,200})?");
 
-    /** @param cards the cards whose entries reference the file; empty while it is only an upload */
+    /**
+     * A stored file that is served as a FHIR Binary.
+     *
+     * @param cards the cards whose entries reference the file; empty while it is only an upload
+     */
     record Binary(Attachment attachment, String contentType, List<CardId> cards) {
         String path() {
             return TYPE + "/" + attachment.file();

@@ -17,10 +17,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Sends responses together with the files that they reference, chunk by chunk. A damaged file closes the connection.
+ * Streams HTTP responses that include attachment files, chunk by chunk. If a file turns out to be damaged, the
+ * connection is closed.
  */
 record BinaryResponseWriter(AttachmentFiles files) {
-    /** Sends a JSON response with its attachments restored to their original form. */
+    /**
+     * Sends a JSON response, with its file references converted back to the attachments that the client originally
+     * sent.
+     */
     Future<Void> send(RoutingContext context, ApiResponse response) {
         byte[] json = response.body().getBytes();
         List<AttachmentField> all = Attachment.findAll(json);

@@ -57,7 +57,7 @@ record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFile
         });
     }
 
-    /** Stores the body of a paused request. */
+    /** Stores the body of an HTTP request as a Binary. The body's stream must be paused. */
     Future<Binary> upload(Caller caller, String contentType, ReadStream<Buffer> bytes) {
         return files.store(bytes).compose(stored -> describe(caller, stored, contentType));
     }

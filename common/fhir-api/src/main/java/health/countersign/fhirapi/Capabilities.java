@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Builds the server's CapabilityStatement from the same tables that serve the requests. */
+/**
+ * Builds the server's CapabilityStatement from the tables of resource types and search parameters that the server also
+ * uses to handle requests.
+ */
 record Capabilities(LocalMember self, ValidationMode validation) {
     private static final List<String> READ_INTERACTIONS = List.of("read", "vread", "history-instance", "search-type");
 
@@ -39,7 +42,10 @@ record Capabilities(LocalMember self, ValidationMode validation) {
             "Substance",
             "Questionnaire");
 
-    /** The extension for clients that do not support {@code /.well-known/smart-configuration}. */
+    /**
+     * The URL of the extension that lists the OAuth endpoints, for clients that do not support {@code
+     * /.well-known/smart-configuration}.
+     */
     private static final String OAUTH_URIS = "http://fhir-registry.smarthealthit.org/StructureDefinition/oauth-uris";
 
     /** The date on which the tables of types and search parameters last changed. */
@@ -69,7 +75,11 @@ record Capabilities(LocalMember self, ValidationMode validation) {
     /** A reverse include that every organization supports, regardless of the sections that it reads. */
     private static final String PROVENANCE_INCLUDE = "Provenance:target";
 
-    /** @param smart the endpoints at which apps get tokens; empty if they are not configured */
+    /**
+     * Builds the CapabilityStatement.
+     *
+     * @param smart the SMART endpoints at which apps get tokens; empty if they are not configured
+     */
     ObjectNode statement(String baseUrl, Optional<SmartConfiguration> smart) {
         ObjectNode statement = JsonNodeFactory.instance.objectNode();
         statement.put("resourceType", "CapabilityStatement");

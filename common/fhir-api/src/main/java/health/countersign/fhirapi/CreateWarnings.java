@@ -19,13 +19,18 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Adds the {@link DuplicateWarning} to the response entries of newly created Patients. */
+/**
+ * Adds a {@link DuplicateWarning} to the response entry of each newly created Patient that resembles an existing one.
+ */
 final class CreateWarnings {
     private static final Pattern PATIENT_URL = Pattern.compile(".*/Patient/([^/]+)");
 
     private CreateWarnings() {}
 
-    /** Adds the warning to {@code response.outcome} of each entry that needs it. The entries are changed in place. */
+    /**
+     * Adds a possible-duplicate warning to {@code response.outcome} of each entry that created a Patient similar to an
+     * existing one. The entries are changed in place.
+     */
     static Future<Void> add(StoreExecutor store, Caller caller, Collection<ObjectNode> entries) {
         List<ObjectNode> created = entries.stream()
                 .filter(entry -> createdPatient(entry).isPresent())
@@ -41,7 +46,8 @@ final class CreateWarnings {
     }
 
     /**
-     * Returns the response to a single request. Its body is the resource, so the warning goes into a header.
+     * Returns the response to a single-resource request. Its body is the resource, so any possible-duplicate warning
+     * goes into a header.
      *
      * @param outcomeWanted whether the client sent {@code Prefer: return=OperationOutcome}
      */
@@ -69,7 +75,8 @@ final class CreateWarnings {
     }
 
     /**
-     * Adds the warning to an entry, unless it already has it. Identical entries of a Bundle share one response entry.
+     * Adds the possible-duplicate warning to a response entry, unless it already has one. That can happen because
+     * identical entries of a Bundle share one response entry.
      */
     private static void addIssue(ObjectNode entry) {
         if (hasIssue(entry)) {

@@ -47,7 +47,7 @@ public final class FhirApi {
         return hasAttachments ? HttpApi.Body.BASE64 : HttpApi.Body.USUAL;
     }
 
-    /** Loads the validator that the settings require. */
+    /** Loads HAPI's FHIR validator, if the settings enable it. */
     public Future<Void> start(Vertx vertx) {
         return validation.start(vertx, settings.validation());
     }
@@ -79,8 +79,8 @@ public final class FhirApi {
         AttachmentExtractor attachments = new AttachmentExtractor(store, member.files(), uploads);
         new AsyncApi(store, requests, writer, auditor).mount(router);
         new FhirOperationsApi(store, requests, read, validation).mount(router);
-        // Must follow the supported operations, and precede the routes that would treat these path segments as types
-        // and ids.
+        // Rejects unsupported interactions. Mount it after the supported operations, and before the generic routes,
+        // which would mistake an operation's name for a type or id.
         router.route("/fhir/*").handler(requests::refuseUnsupported);
         new BinaryApi(store, requests, member.files(), uploads, auditor).mount(router);
         read.mount(router);
@@ -102,8 +102,7 @@ public final class FhirApi {
                         404,
                         "not-found",
                         "Not found",
-                        "SMART is not configured: no token issuer of this service has the setting"
-                                + " smart.token-endpoint."));
+                        "SMART is not configured on this service. Its operator must set" + " smart.token-endpoint for a token issuer."));
         ApiResponse.json(200, document.toBuffer()).send(context);
     }
 }

@@ -91,8 +91,8 @@ record FhirOperationsApi(
     }
 
     /**
-     * Handles {@code $validate}, which runs the checks that a write runs before signing. It reads no patient data, so
-     * it is not audited.
+     * Handles {@code $validate}, which runs the same FHIR validation as a write but stores nothing. It reads no patient
+     * data, so it is not audited.
      */
     private void validate(RoutingContext context) {
         requests.caller(context);
@@ -131,7 +131,10 @@ record FhirOperationsApi(
         return resource;
     }
 
-    /** Rejects unsupported parameters. A resource must not appear to conform to a profile that was never checked. */
+    /**
+     * Rejects a {@code $validate} parameter that is not supported. Ignoring it could make a resource appear to conform
+     * to a profile that was never checked.
+     */
     private static void require(String type, Map.Entry<String, String> parameter) {
         boolean supported =
                 switch (parameter.getKey()) {
@@ -164,6 +167,6 @@ record FhirOperationsApi(
         return problem.map(OperationOutcomeFormatter::outcome)
                 .orElseGet(() -> OperationOutcomeFormatter.information(
                         "valid",
-                        "The resource is valid FHIR R4. Other organizations review it only when it is written."));
+                        "The resource is valid FHIR R4. The other organizations' review rules were not" + " checked; they apply only when the resource is written."));
     }
 }

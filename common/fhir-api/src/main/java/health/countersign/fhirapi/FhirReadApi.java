@@ -101,7 +101,11 @@ public record FhirReadApi(LocalMember self, StoreExecutor store, FhirRequestPars
                         failure, 404, () -> auditor.record(caller, List.of(), AUDIT_PREFIX + request.path(), purpose)));
     }
 
-    /** @param ifNoneMatch the {@code If-None-Match} header with the versions that the client has, or null */
+    /**
+     * Converts the result of a read to an HTTP response, with status 304 if the client already has that version.
+     *
+     * @param ifNoneMatch the {@code If-None-Match} header with the versions that the client has, or null
+     */
     private static ApiResponse respond(ReadRequest.Result result, String ifNoneMatch) {
         ApiResponse plain = result.resource()
                 .map(found -> FhirResponse.of(200, found))

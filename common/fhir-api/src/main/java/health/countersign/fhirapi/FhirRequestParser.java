@@ -49,9 +49,9 @@ public record FhirRequestParser(
     }
 
     /**
-     * Returns the sender of a write, with its preferences.
+     * Returns the caller of a write request, together with the request's options.
      *
-     * @param asyncAllowed whether the sender may poll for the outcome ({@code Prefer: respond-async})
+     * @param asyncAllowed whether the caller may poll for the outcome ({@code Prefer: respond-async})
      */
     Sender sender(RoutingContext context, boolean asyncAllowed) {
         Caller caller = caller(context);
@@ -78,7 +78,10 @@ public record FhirRequestParser(
         }
     }
 
-    /** Sends a response that may contain resources, and restores their attachments. */
+    /**
+     * Sends a response that may contain resources. Their file references are converted back to the original
+     * attachments.
+     */
     Future<Void> send(RoutingContext context, ApiResponse response) {
         return downloads.send(context, response);
     }

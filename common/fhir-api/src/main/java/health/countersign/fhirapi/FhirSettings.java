@@ -25,7 +25,7 @@ public record FhirSettings(
                 .filter(url -> url.getHost() == null || url.getQuery() != null)
                 .isPresent()) {
             throw new IllegalArgumentException(
-                    "must have a 'public-url' with a host and no query, such as https://records.example.org/fhir");
+                    "must have a 'public-url' with a host and no query string, such as" + " https://records.example.org/fhir");
         }
         if (writeTimeout.isNegative() || writeTimeout.compareTo(MAX_WAIT) > 0) {
             throw new IllegalArgumentException("'write-timeout' must be between 0s and 25s");

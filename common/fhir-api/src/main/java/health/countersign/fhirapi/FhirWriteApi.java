@@ -54,7 +54,7 @@ record FhirWriteApi(
         BaseProfileValidation validation,
         InstantSource clock,
         AttachmentExtractor attachments) {
-    /** How often a request is planned when concurrent requests get ahead of it. */
+    /** The maximum number of attempts to process a write request that conflicts with concurrent requests. */
     private static final int MAX_ATTEMPTS = 5;
 
     /** A Bundle that was written, with the responses to its entries. */
@@ -127,7 +127,7 @@ record FhirWriteApi(
                         .map(conversion.bundle()));
     }
 
-    /** Returns the stored result of an identical earlier request that has not received its response yet. */
+    /** Returns the stored result of an identical earlier request whose client never received the response. */
     private Future<Optional<StoredResult>> findExisting(BundleRequest bundle) {
         return writer.findExisting(RequestKey.request(bundle.sender().caller(), bundle.fingerprint()));
     }
@@ -150,7 +150,10 @@ record FhirWriteApi(
                 .map(bundle::with);
     }
 
-    /** Writes a Bundle according to a new plan, or to the stored plan of an identical earlier request. */
+    /**
+     * Decides what to write for each entry of a Bundle, and writes it. If an identical request was made earlier, its
+     * stored decisions are reused.
+     */
     private Future<WriteResult> planAndWrite(BundleRequest bundle, int attempts) {
         return findExisting(bundle)
                 .compose(existing -> store.read(session -> {
@@ -266,8 +269,8 @@ record FhirWriteApi(
     }
 
     /**
-     * Sends the response. A client that did not receive it can repeat the request, and is then joined to the same
-     * changes.
+     * Sends the response to a write. If the client has disconnected, the request's idempotency keys are kept, so that a
+     * retry gets the same changes instead of new ones.
      */
     private Future<Void> send(RoutingContext context, WriteResult result, ApiResponse response) {
         boolean disconnected = context.response().closed();

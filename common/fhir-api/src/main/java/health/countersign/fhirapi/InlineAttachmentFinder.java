@@ -17,10 +17,10 @@ import java.util.Optional;
 
 /** Finds the inline attachment {@code data} that must be moved out of a large resource. */
 final class InlineAttachmentFinder {
-    /** A resource of up to this many bytes is left unchanged. */
+    /** The resource size in bytes up to which attachments stay inline. */
     static final int MAX_INLINE_BYTES = 256 * 1024;
 
-    /** Shorter data is not worth a separate file. */
+    /** The minimum length of inline attachment data, in base64 characters, that is worth moving to a separate file. */
     private static final int MIN_DATA_LENGTH = 4_096;
 
     private static final JsonFactory JSON = new JsonFactory();
@@ -30,7 +30,10 @@ final class InlineAttachmentFinder {
     /** A {@code data} field, with its byte range in the resource; {@code end} is exclusive. */
     record DataField(int begin, int end, Bytes bytes) {}
 
-    /** Returns the fields to move, in document order. Fields that could not be restored faithfully are skipped. */
+    /**
+     * Returns the inline {@code data} fields to move to separate files, in document order. Fields that could not be
+     * restored faithfully are skipped.
+     */
     static List<DataField> find(byte[] resource, JsonNode tree) {
         List<DataField> fields = new ArrayList<>();
         try (JsonParser parser = JSON.createParser(resource)) {
@@ -78,7 +81,7 @@ final class InlineAttachmentFinder {
         }
     }
 
-    /** Returns the resource with each field replaced by the reference to its file. */
+    /** Returns the resource with each given inline {@code data} field replaced by a reference to its file. */
     static byte[] replace(byte[] resource, List<DataField> fields, List<Attachment> files) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         int copied = 0;

@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Handles {@code POST /fhir/Patient/$match}. Each returned card gets an audit log entry without the query. */
+/**
+ * Handles {@code POST /fhir/Patient/$match}. The access is recorded in the audit log of each returned card, without the
+ * search criteria.
+ */
 record MatchApi(LocalMember self, StoreExecutor store, FhirRequestParser requests, AccessAuditor auditor) {
     void match(RoutingContext context) {
         Caller caller = requests.caller(context);
@@ -46,8 +49,8 @@ record MatchApi(LocalMember self, StoreExecutor store, FhirRequestParser request
     }
 
     /**
-     * Parses a request. FHIR allows the only resource parameter of an operation to be the body itself, with the other
-     * parameters in the URL.
+     * Parses a {@code $match} request. The body is either a Parameters resource or, as FHIR allows, the Patient itself.
+     * In the second case, the other parameters are in the URL.
      */
     private static MatchRequest parse(JsonNode body, List<Map.Entry<String, String>> query) {
         if (!body.path("resourceType").asText().equals("Parameters")) {

@@ -130,7 +130,7 @@ record ReadRequest(String path, Permission permission, Function<FhirReader, Resu
             List<Map.Entry<String, String>> parameters, boolean lenient) {
         String max = values(parameters, MAX).findFirst().orElse("1");
         if (!max.matches("[1-9]\\d{0,8}")) {
-            throw SearchQuery.invalid(MAX, "The value must be a positive integer.");
+            throw SearchQuery.invalid(MAX, "The value of 'max' must be a positive integer.");
         }
         List<Map.Entry<String, String>> search = new ArrayList<>(parameters);
         search.removeIf(parameter -> parameter.getKey().equals(MAX));

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Removes stored content from the response to a write if the caller may not read the resource. The caller still gets
- * the resource's id and version, and a resource that contains only what the caller has just sent.
+ * the resource's id and version. A resource that contains only what the caller has just sent is returned in full.
  */
 record WriteResponseFilter(Caller caller) {
     private static final String RESOURCE = "resource";
@@ -29,7 +29,9 @@ record WriteResponseFilter(Caller caller) {
                 : response.deepCopy().set(RESOURCE, idAndVersion(stored));
     }
 
-    /** Whether the caller may read a type on every card on which it may write it. */
+    /**
+     * Returns whether the caller's scopes allow reading a resource type on every card on which they allow writing it.
+     */
     private boolean mayRead(String type) {
         FhirAccess read = widest(type, Permission.READ, Permission.SEARCH);
         return read != FhirAccess.NONE && read.compareTo(widest(type, Permission.CREATE, Permission.UPDATE)) >= 0;
@@ -43,9 +45,9 @@ record WriteResponseFilter(Caller caller) {
     }
 
     /**
-     * Returns whether the stored resource contains only what the caller sent. A 200 with an outcome means that the
-     * request was not stored. A stored resource can also differ from the request, because the server adds the target's
-     * identifier to a reference to another card.
+     * Returns whether the stored resource contains only what the caller sent. This is false after a 200 with an
+     * OperationOutcome, which means that the request was not stored. It is also false if the server added an
+     * identifier, as it does to a reference to another card.
      */
     private static boolean isEcho(Entry request, ObjectNode response, JsonNode stored) {
         JsonNode result = response.path("response");

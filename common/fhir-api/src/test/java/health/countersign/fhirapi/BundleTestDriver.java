@@ -72,7 +72,7 @@ public final class BundleTestDriver implements AutoCloseable {
         return new Sender(caller, BASE, Optional.empty(), 0, Optional.empty(), "", false, Registration.EXISTING);
     }
 
-    /** Returns a sender for files that are imported as they are. */
+    /** Returns a sender for file imports, whose resources are accepted without FHIR validation. */
     public Sender fileSender(String organization, Optional<CardId> card) {
         return new Sender(
                 sender(organization).caller(), BASE, Optional.empty(), 0, card, "", true, Registration.EXISTING);

@@ -306,7 +306,7 @@ class FhirReaderTest {
         assertThat(found.get(0).path("resourceType").asText()).isEqualTo("Patient");
     }
 
-    /** Returns the id of the patient at another organization. */
+    /** Returns the id that the test patient has at hospital-b, or an empty string if the test visit is not visible. */
     private String patientIdAtOtherHospital(FhirReader reader) {
         SearchQuery visits = new SearchQuery.Parser("Encounter", false)
                 .read(Map.of("_id", VISIT).entrySet());

@@ -59,8 +59,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests write timeouts. The clock jumps an hour while a change is signed and the event log never responds, so the
- * client gets a response immediately.
+ * Tests write timeouts. Kafka never responds, and the clock jumps an hour while a change is signed, so each request
+ * times out immediately.
  */
 @Tag("campaign")
 class FhirWriteTimeoutTest {
@@ -97,7 +97,8 @@ class FhirWriteTimeoutTest {
     }
 
     /**
-     * Returns Kafka settings with a short delivery timeout, because closing the log waits that long for pending sends.
+     * Returns Kafka settings with a short delivery timeout, because closing the producer waits that long for pending
+     * sends.
      */
     private KafkaSettings kafka() {
         String broker = "127.0.0.1:" + silentBroker.getLocalPort();
@@ -159,7 +160,7 @@ class FhirWriteTimeoutTest {
                 .isEqualTo(504);
     }
 
-    /** The message must not send users to another hospital when the local broker is the cause. */
+    /** When Kafka is unavailable, the timeout message must say so instead of blaming other organizations. */
     @Test
     void timeoutNamesLocalOutageInsteadOfOtherOrganizations() throws Exception {
         String others = "Other organizations have not responded to the change yet.";
@@ -211,7 +212,10 @@ class FhirWriteTimeoutTest {
         assertThat(response.getJsonObject("outcome").getString("resourceType")).isEqualTo("OperationOutcome");
     }
 
-    /** Sends Patients that are never decided until the backlog causes a rejection. */
+    /**
+     * Keeps creating Patients, whose changes stay pending, until the server rejects one as overload. Returns that
+     * response.
+     */
     private HttpResponse<Buffer> sendPatientsUntilOneIsRefused() throws Exception {
         HttpResponse<Buffer> httpResponse;
         int sent = 0;

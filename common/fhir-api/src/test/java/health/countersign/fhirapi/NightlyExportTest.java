@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A hospital sends full records every night for a week. Only changed resources are signed, each as a new version. */
+/**
+ * Tests a hospital that sends its full records every night for a week. Only changed resources are signed, each as a new
+ * version.
+ */
 @Tag("campaign")
 class NightlyExportTest {
     private static final Path PATIENTS = Path.of("../../infra/lab/src/main/resources/patients");

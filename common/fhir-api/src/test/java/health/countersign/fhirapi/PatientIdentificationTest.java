@@ -14,7 +14,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** FHIR writes never reach the wrong patient, and reviewers approve daily corrections of demographics. */
+/**
+ * Checks that FHIR writes never reach the wrong patient, and that reviewers approve routine corrections of
+ * demographics.
+ */
 class PatientIdentificationTest {
     private static final String HOSPITAL = "hospital-a";
     private static final String MRN = "urn:example:mrn";

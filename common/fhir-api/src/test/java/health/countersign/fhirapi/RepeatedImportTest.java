@@ -149,7 +149,10 @@ class RepeatedImportTest {
                 .isEqualTo(results.get(1));
     }
 
-    /** An Appointment has participants instead of a subject. */
+    /**
+     * An Appointment has participants instead of a subject. One for an unknown patient must not be assigned to the only
+     * Patient in the Bundle.
+     */
     @Test
     void neverAssignsStrangersAppointmentToOnlyPatient() {
         String frida = "{'resourceType':'Patient','id':'f','identifier':[{'system':'urn:mrn','value':'1'}],"

@@ -37,8 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A newborn's entries refer to its mother, who has another card. The references must resolve to her at every
- * organization.
+ * Tests references across cards: a newborn's entries refer to its mother, who has another card. The references must
+ * resolve to her at every organization.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public class SignedReferencesTest {
@@ -74,7 +74,10 @@ public class SignedReferencesTest {
             """)));
     }
 
-    /** Returns an entry of the child's card with its references in the form that this organization's server signs. */
+    /**
+     * Returns an entry for the newborn's card, with its references rewritten as the given organization's server does
+     * before signing.
+     */
     private Content.Entry signed(String organization, String json) {
         byte[] body = json.getBytes(UTF_8);
         JsonNode tree = FhirJson.read(body);

@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests how a resource from another system is matched to an existing entry and person. An equal id alone is not enough.
+ * Tests how a resource from another system is matched to an existing entry and patient. An equal id alone is not
+ * enough.
  */
 @Tag("campaign")
 class SourceMatchingTest extends NightlyExportFixture {
@@ -95,8 +96,8 @@ class SourceMatchingTest extends NightlyExportFixture {
     }
 
     /**
-     * A full URL may contain a version id, and a UUID may be in upper case. Other names are valid only within their
-     * Bundle.
+     * Full URLs identify the same entry even if they differ in their version id or in the case of a UUID. A full URL
+     * that is not globally unique is valid only within its Bundle.
      */
     @ParameterizedTest
     @CsvSource({

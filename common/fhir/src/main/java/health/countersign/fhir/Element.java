@@ -49,7 +49,10 @@ record Element(Element parent, String key, int index, Value value, TypeDefinitio
         return parent != null && parent.structure().field(key).type().primitive() != null;
     }
 
-    /** Returns whether this is a choice element of the given type, or a resource of that type. */
+    /**
+     * Returns whether this element has the given FHIR type. It works for resources and for choice elements such as
+     * {@code value[x]}.
+     */
     boolean is(String type) {
         return (parent != null
                         && key.equalsIgnoreCase(parent.structure().field(key).element() + type))

@@ -1,12 +1,13 @@
 package health.countersign.fhir;
 
 /**
- * The location of an element in a resource. It is only converted to a string when an issue is reported.
+ * The location of an element in a resource. It is converted to a FHIRPath string only when a validation issue is
+ * reported.
  *
  * @param parent the containing location; null for the resource itself
  * @param name the element's name in FHIRPath
- * @param index its position in a list; negative if it is not in a list
- * @param depth its number of ancestors
+ * @param index the element's position in a list; negative if it is not in a list
+ * @param depth the element's number of ancestors
  */
 record ElementLocation(ElementLocation parent, String name, int index, int depth) {
     private static final int NO_LIST = -1;

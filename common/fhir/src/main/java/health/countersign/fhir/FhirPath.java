@@ -34,7 +34,7 @@ record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
      */
     static FhirPath of(String text) {
         if (text.length() > MAX_LENGTH) {
-            throw PatchException.malformed("The path exceeds the limit of " + MAX_LENGTH + " characters.");
+            throw PatchException.malformed("The FHIRPath expression exceeds the limit of " + MAX_LENGTH + " characters.");
         }
         Parser parser =
                 new Parser(TOKEN.matcher(text).results().map(MatchResult::group).toList());
@@ -55,8 +55,8 @@ record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
     }
 
     /**
-     * Returns the children with this name. A name that no parent can have is a misspelling, and fails instead of
-     * looking like an absent element.
+     * Returns the child elements with this name. Fails if FHIR defines no such child for any of the parents, so that a
+     * misspelled name is not mistaken for an absent element.
      */
     private static List<Element> children(List<Element> parents, String name) {
         if (!parents.isEmpty()
@@ -161,8 +161,8 @@ record FhirPath(UnaryOperator<List<Element>> parent, Optional<String> name) {
         }
 
         /**
-         * Parses one condition. As in FHIRPath, several values never equal a single one, and an absent value is neither
-         * equal nor unequal.
+         * Parses one condition of a {@code where()} clause. As in FHIRPath, a list of several values never equals a
+         * literal. If the value is absent, both {@code =} and {@code !=} fail to match.
          */
         private Predicate<Element> condition() {
             FhirPath path = path();

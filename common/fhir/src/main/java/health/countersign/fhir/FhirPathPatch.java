@@ -15,7 +15,7 @@ record FhirPathPatch(Element resource) {
 
     void apply(JsonNode operation) {
         if (!operation.path("name").asText().equals("operation")) {
-            throw PatchException.malformed("Each parameter must have the name 'operation'.");
+            throw PatchException.malformed("Each parameter of a FHIRPath Patch must have the name 'operation'.");
         }
         FhirPath path = FhirPath.of(text(operation, "path"));
         switch (text(operation, "type")) {
@@ -24,7 +24,7 @@ record FhirPathPatch(Element resource) {
             case "delete" -> delete(path.evaluate(resource));
             case "replace" -> replace(requireNonRoot(single(path.evaluate(resource))), part(operation, VALUE));
             case "move" -> move(path, operation);
-            default -> throw PatchException.malformed("'type' must be add, insert, delete, replace or move.");
+            default -> throw PatchException.malformed("The operation's 'type' must be add, insert, delete, replace or move.");
         }
     }
 
@@ -66,7 +66,8 @@ record FhirPathPatch(Element resource) {
             values.set(element.index(), typedValue.value());
             parent.set(element.key(), values);
         } else {
-            // the choice changes its type; set the new value first so that the parent is never empty
+            // The choice element changes its type, and therefore its JSON name. Set the new field before removing the
+            // old one, so that the parent is never empty.
             parent.set(typedValue.key(), List.of(typedValue.value()));
             parent.set(element.key(), List.of());
         }
@@ -86,7 +87,7 @@ record FhirPathPatch(Element resource) {
         if (path.name().stream()
                 .flatMap(name -> parent.keys(name).stream())
                 .noneMatch(key -> parent.structure().field(key).list())) {
-            throw PatchException.notApplicable("The path must end with the name of a repeating element.");
+            throw PatchException.notApplicable("For 'insert' and 'move', the path must end with the name of a repeating element.");
         }
         return parent;
     }
@@ -107,8 +108,8 @@ record FhirPathPatch(Element resource) {
     }
 
     /**
-     * Converts a part to the value of an element. The part holds a typed value, a resource, or child elements as nested
-     * parts.
+     * Converts a {@code part} of a FHIRPath Patch operation to the value of an element. The part holds a typed value, a
+     * resource, or child elements as nested parts.
      */
     private static TypedValue valueFromPart(Element parent, String name, JsonNode part) {
         Optional<String> valueField = valueFieldName(part);
@@ -127,7 +128,7 @@ record FhirPathPatch(Element resource) {
         }
         TypeDefinition structure = parent.structure().field(key).type().structure();
         if (structure == null || part.path("part").isEmpty()) {
-            throw PatchException.malformed("A part is missing its value.");
+            throw PatchException.malformed("A part of the operation has no value. Give it a value[x], a resource or nested parts.");
         }
         Element built = Element.of(structure);
         part.path("part").forEach(inner -> add(built, inner.path("name").asText(), inner));

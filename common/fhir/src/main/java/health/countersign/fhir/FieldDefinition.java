@@ -13,7 +13,10 @@ import java.util.Set;
  * @param counterpart the sibling field: {@code _given} for {@code given} and vice versa; null if there is none
  */
 record FieldDefinition(String element, Type type, boolean list, Set<String> codes, long slot, String counterpart) {
-    /** The type of a value. Exactly one component is set, or neither for a resource of any type. */
+    /**
+     * The type of a field's value: either a primitive or a complex type. Both components are null if the value may be
+     * any resource.
+     */
     record Type(Primitive primitive, TypeDefinition structure) {
         static final Type ANY_RESOURCE = new Type(null, null);
     }

@@ -123,7 +123,10 @@ public final class JsonEdits {
             replace(open, open, document[skipWhitespace(open)] == '}' ? json : json + ",");
         }
 
-        /** Omits a field together with the following comma, or else with the preceding one. */
+        /**
+         * Removes a field from the output, together with the comma after it. If it is the object's last field, removes
+         * the comma before it instead.
+         */
         private void dropField(int begin, int end) {
             copy(begin);
             int next = skipWhitespace(end);

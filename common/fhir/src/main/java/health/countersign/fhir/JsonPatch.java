@@ -11,14 +11,20 @@ import java.util.regex.Pattern;
 
 /** Applies the operations of a JSON Patch (RFC 6902) to a document in order. */
 final class JsonPatch {
-    /** Limits the total bytes copied, because each copy operation can double the document. */
+    /**
+     * The maximum number of bytes that all copy operations of one patch may copy. Each copy can double the size of the
+     * document.
+     */
     private static final int MAX_COPIED = 10_000_000;
 
     private static final Pattern INDEX = Pattern.compile("0|[1-9]\\d{0,8}");
     private static final Pattern INVALID_ESCAPE = Pattern.compile("~(?![01])");
     private static final String ROOT = "";
 
-    /** Wraps the document as its only field, so that the root can be addressed like any other value. */
+    /**
+     * A wrapper object whose only field is the document, so that the document's root can be addressed like any other
+     * value.
+     */
     private final ObjectNode holder = JsonNodeFactory.instance.objectNode();
 
     private long copied;
@@ -40,18 +46,21 @@ final class JsonPatch {
             case "move" -> move(pointer(operation, "from"), path);
             case "copy" -> add(path, copy(get(pointer(operation, "from"))));
             case "test" -> test(path, value(operation));
-            default -> throw PatchException.malformed("'op' must be add, remove, replace, move, copy or test.");
+            default -> throw PatchException.malformed("The operation's 'op' must be add, remove, replace, move, copy or test.");
         }
     }
 
     private static JsonNode value(JsonNode operation) {
         if (!operation.has("value")) {
-            throw PatchException.malformed("'value' is missing.");
+            throw PatchException.malformed("The operation has no 'value' field.");
         }
         return operation.get("value");
     }
 
-    /** Parses a JSON pointer (RFC 6901) into segments, starting at the holder. */
+    /**
+     * Splits a JSON pointer (RFC 6901) into its segments. The first segment is the empty string, which selects the
+     * document's root.
+     */
     private static List<String> pointer(JsonNode operation, String field) {
         String text = operation.path(field).textValue();
         if (text == null

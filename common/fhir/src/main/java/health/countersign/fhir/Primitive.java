@@ -62,7 +62,7 @@ enum Primitive {
         return format.test(value);
     }
 
-    /** Returns a description of the format, phrased to follow "Write it as". */
+    /** Returns a description of the format for use in error messages, after the words "must be". */
     String expectedFormat() {
         return expectedFormat;
     }

@@ -37,8 +37,8 @@ public record ResourceSubsetter(Summary summary, Set<String> elements) {
     }
 
     /**
-     * Returns the subsetter for resources that a search includes alongside its matches. Only type-qualified element
-     * names apply to them.
+     * Returns the subsetter for resources that a search adds with {@code _include} or {@code _revinclude}. Only element
+     * names with a type prefix, such as {@code Patient.name}, apply to them.
      */
     public ResourceSubsetter forIncludes() {
         return new ResourceSubsetter(
@@ -92,8 +92,8 @@ public record ResourceSubsetter(Summary summary, Set<String> elements) {
     }
 
     /**
-     * Returns whether a field must always be kept. This includes modifiers, because they change the meaning of the
-     * rest.
+     * Returns whether a field must be kept in every subset. This includes modifier extensions, because they change the
+     * meaning of the other fields.
      */
     private static boolean isMandatory(TypeDefinition structure, FieldDefinition field) {
         return structure.isRequired(field)
@@ -141,8 +141,8 @@ public record ResourceSubsetter(Summary summary, Set<String> elements) {
     }
 
     /**
-     * Returns whether a resource has exactly the tag that {@link #subset} adds. Tags from other servers have a
-     * different display text.
+     * Returns whether a resource has the SUBSETTED tag that {@link #subset} adds. SUBSETTED tags from other servers do
+     * not match, because their display text differs.
      */
     public static boolean isSubsetted(JsonNode resource) {
         ObjectNode tagged = JsonNodeFactory.instance.objectNode();

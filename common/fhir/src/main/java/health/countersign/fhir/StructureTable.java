@@ -16,7 +16,7 @@ import java.util.Set;
 
 /** Reads the table of FHIR structures, which a test in {@code common/hapi} generates from HL7's definitions. */
 final class StructureTable {
-    /** Marks elements that are attributes in XML and therefore cannot have extensions. */
+    /** The type name prefix of elements that are attributes in XML and therefore cannot have extensions. */
     private static final String ATTRIBUTE = "attribute-";
 
     private static final String CHOICE = "[x]";
@@ -44,7 +44,10 @@ final class StructureTable {
         }
     }
 
-    /** Declares a name. This is a separate first pass, because structures refer to each other. */
+    /**
+     * Registers the code list, resource or type that a line of the table names. This is a separate first pass, because
+     * types refer to each other.
+     */
     private void declare(String[] tokens) {
         switch (tokens[0]) {
             case "codes" -> codes.put(tokens[1], inOrder(tokens));

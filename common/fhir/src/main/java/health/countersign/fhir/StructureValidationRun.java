@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 /** A single validation of one resource. It walks the tree once and collects issues up to a limit. */
 final class StructureValidationRun {
     private static final int MAX_ISSUES = 100;
-    /** Far deeper than real resources, and far below the limit of a thread's stack. */
+    /**
+     * The maximum nesting depth of elements. It is far above that of real resources, and far too low to overflow the
+     * stack.
+     */
     private static final int MAX_DEPTH = 200;
 
     private static final int MAX_CODES_LISTED = 12;
@@ -17,7 +20,8 @@ final class StructureValidationRun {
 
     private final Map<String, TypeDefinition> structures;
     /**
-     * The type of a primitive's underscore field. It may contain only an id, because the value is in the sibling field.
+     * The type of a primitive's extension field, such as {@code _given}. Unlike other objects, it is valid with nothing
+     * but an id, because the value is in the sibling field.
      */
     private final TypeDefinition extensionsOfPrimitive;
 
@@ -61,7 +65,7 @@ final class StructureValidationRun {
             return;
         }
         if (location.depth() > MAX_DEPTH) {
-            report(location, "structure", "Elements exceed the limit of %d nesting levels.".formatted(MAX_DEPTH));
+            report(location, "structure", "The resource exceeds the limit of %d nesting levels.".formatted(MAX_DEPTH));
             return;
         }
         long seen = 0;
@@ -101,14 +105,17 @@ final class StructureValidationRun {
         }
     }
 
-    /** Checks the FHIR invariant ext-1. */
+    /** Checks that an extension has either a value or nested extensions, but not both (FHIR invariant ext-1). */
     private void checkExtension(JsonNode extension, boolean hasValue, ElementLocation location) {
         if (hasValue == extension.has("extension")) {
             report(location, "invariant", "An extension must have either a value or nested extensions, but not both.");
         }
     }
 
-    /** Checks one field and returns the slot that it fills. */
+    /**
+     * Validates one JSON field. Returns the bit that marks its element as present if the element is required or a
+     * choice, and 0 otherwise.
+     */
     private long checkProperty(
             JsonNode object, Map.Entry<String, JsonNode> property, TypeDefinition structure, ElementLocation location) {
         FieldDefinition field = structure.field(property.getKey());
@@ -155,8 +162,8 @@ final class StructureValidationRun {
     }
 
     /**
-     * Returns whether a null is only a placeholder for the item at the same index in the sibling list of values or
-     * extensions.
+     * Returns whether a null array item is allowed. FHIR JSON uses nulls to align an array of primitives ({@code
+     * given}) with the array of their extensions ({@code _given}).
      */
     private static boolean isPlaceholder(JsonNode object, FieldDefinition field, int index) {
         JsonNode other = field.counterpart() == null

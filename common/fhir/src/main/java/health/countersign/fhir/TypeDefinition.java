@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The fields that objects of one FHIR type may have. It is populated while the table is read and never changes
- * afterwards.
+ * The fields that objects of one FHIR type may have. It is populated while the FHIR definitions are loaded and never
+ * changes afterwards.
  */
 final class TypeDefinition {
     private static final FieldDefinition.Type RESOURCE_TYPE = new FieldDefinition.Type(Primitive.CODE, null);
@@ -56,12 +56,12 @@ final class TypeDefinition {
         return (required & field.slot()) != 0;
     }
 
-    /** Returns the slot bits of all required elements. */
+    /** Returns a bit mask with one bit for each required element. */
     long required() {
         return required;
     }
 
-    /** Returns the element for the lowest slot bit that is set. */
+    /** Returns the name of the element that the lowest set bit of the mask represents. */
     String elementOf(long slotBits) {
         return slots.get(Long.numberOfTrailingZeros(slotBits));
     }
@@ -77,7 +77,10 @@ final class TypeDefinition {
         summary.add(element);
     }
 
-    /** Allocates a unique slot bit for an element. */
+    /**
+     * Assigns the next free bit to a required or choice element. Validation uses these bits to track which elements are
+     * present.
+     */
     long newSlot(String element, boolean isRequired) {
         if (slots.size() == Long.SIZE) {
             throw new IllegalStateException(name + " exceeds the limit of 64 required and choice elements");

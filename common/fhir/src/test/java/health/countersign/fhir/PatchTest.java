@@ -11,7 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** In these tests JSON uses single quotes, and a caret stands for the single quote of FHIRPath. */
+/**
+ * Tests JSON Patch and FHIRPath Patch. In the JSON literals, a single quote stands for a double quote, and a caret
+ * stands for the single quote of FHIRPath.
+ */
 class PatchTest {
     private static final String HEAD = "{'resourceType':'Patient','id':'p',";
     private static final String NAMES =

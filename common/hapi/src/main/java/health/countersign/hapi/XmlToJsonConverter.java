@@ -56,7 +56,10 @@ public final class XmlToJsonConverter {
                 .setOverrideResourceIdWithBundleEntryFullUrl(false);
     }
 
-    /** Creates an exception with the position of the error. It omits the text, which may contain patient data. */
+    /**
+     * Converts HAPI's parse error to an exception that gives the line and column. HAPI's message is omitted, because it
+     * may quote patient data.
+     */
     private static MalformedXmlException malformed(DataFormatException malformed) {
         boolean syntax = malformed.getMessage().startsWith("HAPI-1852");
         String fallback = syntax ? "not valid XML" : "not a FHIR R4 resource in XML";

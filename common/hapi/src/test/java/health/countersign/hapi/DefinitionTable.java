@@ -89,7 +89,10 @@ final class DefinitionTable {
         return element.getType().stream().map(type -> type(type, element)).collect(Collectors.joining(" "));
     }
 
-    /** Returns the table's name for a type. XML attributes have FHIRPath system types and cannot have extensions. */
+    /**
+     * Returns the name under which an element's type is written to the generated table. Elements that are XML
+     * attributes get the prefix {@code attribute-}, because they cannot have extensions.
+     */
     private static String type(TypeRefComponent type, ElementDefinition element) {
         if (!type.getCode().startsWith("http:")) {
             return element.getPath().equals("Reference.reference") ? "uri" : type.getCode();

@@ -39,8 +39,8 @@ class MutationTest {
     }
 
     /**
-     * Returns mutated resources, cycling through the types because most of a record consists of observations and
-     * claims.
+     * Returns sample resources with one random mistake each. The resource types take turns, because observations and
+     * claims would otherwise dominate.
      */
     private List<JsonNode> mutatedResources() throws IOException {
         List<List<JsonNode>> types = new ArrayList<>(Samples.ofPatients().stream()
@@ -58,7 +58,8 @@ class MutationTest {
     private static boolean isRefused(JsonNode resource) {
         try {
             return HapiValidator.r4().check(resource).stream().anyMatch(ValidationIssue::isError);
-        } catch (ClassCastException e) { // HAPI throws this for a list where it expects an object
+        } catch (ClassCastException e) {
+            // Count this as a rejection: HAPI throws it when it finds a list where it expects an object.
             return true;
         }
     }

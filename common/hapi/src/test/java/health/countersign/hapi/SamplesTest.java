@@ -22,7 +22,7 @@ class SamplesTest {
     void examplesOfHl7Pass() throws IOException {
         Map<String, JsonNode> examples = Samples.examples();
 
-        // This example lacks linkId, which R4 requires.
+        // Exclude this invalid example: it lacks linkId, which R4 requires.
         assertThat(examples.remove("bundle-questionnaire.json")).isNotNull();
 
         assertThat(examples)
@@ -35,7 +35,7 @@ class SamplesTest {
     void acceptsCasesThatHl7ValidatorAccepts() throws IOException {
         Map<String, JsonNode> cases = Samples.accepted();
 
-        // This case has three dots in place of base64 data.
+        // Exclude this invalid case: it has three dots in place of base64 data.
         assertThat(cases.remove("parameters-attachment.json")).isNotNull();
 
         assertThat(cases)

@@ -15,8 +15,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Counts the signatures of an amendment. Only offline recovery keys are accepted, so a stolen operational key cannot
- * amend the consortium. A majority is sufficient, so a member cannot block its own removal.
+ * Determines whether enough members have signed an amendment (a new version of the consortium document). Only offline
+ * recovery keys are accepted, so a stolen online key cannot amend the consortium. A majority is sufficient, so a member
+ * cannot block its own removal.
  */
 public final class AmendmentSignatureCounter {
     private final ConsortiumDocument old;
@@ -24,10 +25,10 @@ public final class AmendmentSignatureCounter {
     private final boolean first;
     private final List<MemberSignature> valid = new ArrayList<>();
 
-    /** The members that signed with their recovery key from before the amendment. */
+    /** The members that signed the amendment with the recovery key listed in the current consortium document. */
     private final Set<OrganizationId> agreeing = new TreeSet<>();
 
-    /** The members that signed with their recovery key from after the amendment. */
+    /** The members that signed the amendment with the recovery key listed in the new consortium document. */
     private final Set<OrganizationId> accepting = new TreeSet<>();
 
     private AmendmentSignatureCounter(Epoch before, Amendment amendment, SignatureVerifier verifier) {
@@ -51,7 +52,7 @@ public final class AmendmentSignatureCounter {
                 .isPresent();
     }
 
-    /** Returns the members that signed an amendment with their recovery key from before the amendment. */
+    /** Returns the members that signed an amendment with the recovery key that they had in the preceding epoch. */
     static Set<OrganizationId> agreeing(Epoch before, Amendment amendment, SignatureVerifier verifier) {
         return new AmendmentSignatureCounter(before, amendment, verifier).agreeing;
     }
@@ -90,8 +91,9 @@ public final class AmendmentSignatureCounter {
     }
 
     /**
-     * Returns whether the signatures that this member must give are present. A member must sign in order to join or to
-     * get new keys. A member that has also lost its recovery key needs the agreement of all other members.
+     * Returns whether all signatures that are mandatory for this member are present. Every member must sign the first
+     * amendment. A member that joins or changes its keys must sign with its new recovery key. One that changes its keys
+     * must also sign with its old recovery key; if that key is lost, all other members must sign instead.
      */
     private boolean hasRequiredSignatures(Organization member) {
         OrganizationId id = member.id();

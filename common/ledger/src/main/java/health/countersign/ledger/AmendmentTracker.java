@@ -19,13 +19,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Tracks the amendments topic: which members signed each amendment, and which members saw each lane enter its epoch. It
- * retains only data with valid signatures. Thread-safe.
+ * Consumes the Kafka topic of amendments (new versions of the consortium document). It tracks who signed each
+ * amendment, and who saw it take effect on each lane. Data without valid signatures is discarded. Thread-safe.
  */
 public final class AmendmentTracker {
     /**
-     * The maximum number of incomplete amendments per set of signers. A member that floods the topic evicts only its
-     * own oldest amendments.
+     * The maximum number of incompletely signed amendments that are retained for each set of signers. A member that
+     * floods the Kafka topic therefore evicts only its own oldest amendments.
      */
     private static final int MAX_OPEN = 16;
 
@@ -43,7 +43,8 @@ public final class AmendmentTracker {
     }
 
     /**
-     * Registers the given epoch and its predecessors as confirmed by the ledger, regardless of the topic's contents.
+     * Registers the given epoch and its predecessors as confirmed by the ledger, even if the Kafka topic has no events
+     * for them.
      */
     public synchronized void registerEpochs(Epoch latest) {
         latest.all().forEach(epoch -> byDocument.put(epoch.hash(), epoch));
@@ -75,8 +76,8 @@ public final class AmendmentTracker {
     }
 
     /**
-     * Returns the current members that signed the amendment. New keys do not identify a signer, because anyone can
-     * create one.
+     * Returns the current members that signed the amendment with their existing recovery key. Signatures made with
+     * newly introduced keys are ignored, because anyone can create a key.
      */
     private Set<OrganizationId> backers(Amendment amendment) {
         return AmendmentSignatureCounter.agreeing(precedingEpoch(amendment).orElseThrow(), amendment, verifier);
@@ -140,8 +141,8 @@ public final class AmendmentTracker {
     }
 
     /**
-     * Returns the current epoch of lane 0 according to the members' witness statements. If they disagree, the amendment
-     * with the most witnesses wins.
+     * Returns the current epoch of lane 0, according to the members' signed reports of what they saw on the ledger. If
+     * the reports disagree, the epoch that most members reported is chosen.
      */
     public synchronized Epoch witnessedEpoch() {
         Epoch epoch = first;

@@ -30,7 +30,10 @@ public final class AmendmentValidator {
         this.next = amendment.document();
     }
 
-    /** Returns a human-readable reason why an amendment can never follow an epoch, or empty if it can. */
+    /**
+     * Checks whether an amendment may follow the given epoch, ignoring its signatures. Returns a human-readable error,
+     * or empty if the amendment is valid.
+     */
     public static Optional<String> findViolation(Epoch before, Amendment amendment) {
         AmendmentValidator validator = new AmendmentValidator(before, amendment);
         return validator
@@ -64,8 +67,9 @@ public final class AmendmentValidator {
     }
 
     /**
-     * Checks the first amendment. Its purpose is to prove that all members support epochs, so it can only remove the
-     * members that never will.
+     * Checks that the consortium's first amendment changes no members or policies, except to remove members. That
+     * amendment exists to prove that every member's software supports epochs, so members that never upgrade may be
+     * removed.
      */
     private Optional<String> checkFirstAmendment() {
         boolean removes = next.organizations().size() < old.organizations().size();
@@ -78,7 +82,7 @@ public final class AmendmentValidator {
                 && (removes || sameTerms);
         return unless(
                 before.amendment().isPresent() || nothingElse,
-                "the first amendment must not change members, policies or other settings, except to remove members");
+                "the consortium's first amendment can only enable protocol features and remove members;" + " make other changes in a second amendment");
     }
 
     private Optional<String> checkMembers() {
@@ -105,7 +109,7 @@ public final class AmendmentValidator {
         List<PublicKey> newKeys = keys(member);
         boolean fresh = IntStream.range(0, newKeys.size())
                 .allMatch(use -> oldKeys.indexOf(newKeys.get(use)) == use || !used.contains(newKeys.get(use)));
-        return unless(fresh, "a new key of %s has already been used in this consortium".formatted(member.id()))
+        return unless(fresh, "a new key of %s has already been used in this consortium; generate new keys".formatted(member.id()))
                 .or(() -> unless(
                         !hasNewKeys(member) || PublicKeys.areValid(member.keys()),
                         "a public key of %s is invalid".formatted(member.id())));
@@ -124,7 +128,7 @@ public final class AmendmentValidator {
         boolean validators = amendment.chain().stream()
                 .flatMap(chain -> chain.validators().stream())
                 .allMatch(validator -> PublicKeys.isValid(validator.key()));
-        return unless(validators, "the public key of a ledger validator is invalid")
+        return unless(validators, "the public key of a ledger node (Tendermint validator) is invalid")
                 .or(() -> unless(
                         amendment.signedBytes().length <= MAX_BYTES, "the amendment exceeds the limit of 160 KiB"));
     }

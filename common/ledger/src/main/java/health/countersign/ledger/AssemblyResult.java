@@ -5,9 +5,9 @@ import java.util.NavigableSet;
 import java.util.Optional;
 
 /**
- * The result of assembling a transaction from a draft and its seals.
+ * The result of combining an unsigned ledger transaction with its seals.
  *
- * @param transaction the final transaction; empty if there are not enough seals
+ * @param transaction the signed transaction; empty if there are not enough valid seals
  * @param sealedBy the organizations whose seals are in the transaction
  * @param invalid the organizations whose seals do not verify
  */

@@ -7,7 +7,7 @@ public final class Base58 {
     private static final String ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
     private static final BigInteger BASE = BigInteger.valueOf(58);
     private static final int MAX_LENGTH = 128;
-    /** Caches decoded keys, because the same few keys appear in every transaction. */
+    /** A cache of decoded public keys. The same few keys appear in every transaction. */
     private static final SynchronizedLruCache<String, byte[]> KEYS = new SynchronizedLruCache<>(1_024);
 
     private Base58() {}

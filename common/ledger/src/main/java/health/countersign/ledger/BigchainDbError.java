@@ -5,19 +5,25 @@ package health.countersign.ledger;
  * declared in the order of BigchainDB 2.2.2's checks.
  */
 public enum BigchainDbError {
-    /** The id is not hexadecimal. The ledger does not handle this case. */
+    /** The transaction id is not hexadecimal. BigchainDB does not catch this error and responds with HTTP 500. */
     ID_NOT_HEX("Error", true),
     INVALID_HASH("InvalidHash", false),
     SCHEMA("SchemaValidationError", false),
-    /** The transaction has a key or a language that the ledger's database does not accept. */
+    /** The transaction's data has a JSON key or a {@code language} value that BigchainDB's MongoDB does not accept. */
     VALIDATION("ValidationError", false),
-    /** A fulfillment is not valid DER. The ledger does not handle this case. */
+    /**
+     * A fulfillment (the signatures of an input) is not valid DER. BigchainDB does not catch this error and responds
+     * with HTTP 500.
+     */
     FULFILLMENT_NOT_DER("RecursionError", true),
     INVALID_SIGNATURE("InvalidSignature", false),
     AMOUNT("AmountError", false),
     DUPLICATE("DuplicateTransaction", false),
     INPUT_DOES_NOT_EXIST("InputDoesNotExist", false),
-    /** The spent transaction has no such output. The ledger does not handle this case. */
+    /**
+     * An input spends an output index that does not exist. BigchainDB does not catch this error and responds with HTTP
+     * 500.
+     */
     NO_SUCH_OUTPUT("IndexError", true),
     DOUBLE_SPEND("DoubleSpend", false),
     ASSET_ID_MISMATCH("AssetIdMismatch", false);
@@ -30,7 +36,7 @@ public enum BigchainDbError {
         this.unhandled = unhandled;
     }
 
-    /** Returns the class name in the ledger's response. */
+    /** Returns the name of the Python exception class by which BigchainDB's response identifies this error. */
     public String wireName() {
         return wireName;
     }

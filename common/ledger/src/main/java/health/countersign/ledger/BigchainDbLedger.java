@@ -74,7 +74,10 @@ public final class BigchainDbLedger implements Ledger {
         return stream.follow(onCommitted, onReconnected);
     }
 
-    /** Closes the connections. Each subscription must be closed by its owner. */
+    /**
+     * Closes the connections to the ledger nodes. Subscriptions created by {@link #follow} must be closed separately by
+     * their callers.
+     */
     public void close() {
         nodes.close();
         stream.close();

@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The canonical bytes of a transaction, split at the positions of its id and fulfillments. Metadata makes up most of a
- * transaction, so it is serialized once and reused for the id, the signing message and the wire bytes.
+ * The canonical JSON of a transaction, held in pieces so that the id and the signatures can be inserted. The large
+ * metadata is thus serialized only once. The pieces are reused to compute the id, the digest to sign, and the bytes to
+ * send.
  */
 final class CanonicalTransactionBytes {
     static final byte[] NULL = ascii("null");

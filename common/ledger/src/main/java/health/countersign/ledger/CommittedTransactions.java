@@ -2,7 +2,10 @@ package health.countersign.ledger;
 
 import java.util.Optional;
 
-/** A validating node's view of the chain. Lookups are fast, local and mutually consistent. */
+/**
+ * Looks up committed transactions, as a ledger node does when it validates a new one. Lookups are fast, local and
+ * consistent with each other.
+ */
 public interface CommittedTransactions {
     /** Returns the committed transaction with the given id. */
     Optional<Transaction> find(String id);

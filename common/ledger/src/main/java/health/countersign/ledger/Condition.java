@@ -50,7 +50,10 @@ public sealed interface Condition {
     /** Returns the JSON for a transaction's {@code condition.details}. */
     Map<String, Object> details();
 
-    /** Returns the named-information URI (RFC 6920) with fingerprint and cost, as used in {@code condition.uri}. */
+    /**
+     * Returns the value of {@code condition.uri}: a named-information URI (RFC 6920) with this condition's hash and
+     * verification cost.
+     */
     default String uri() {
         return CryptoConditions.fingerprint(this).uri();
     }

@@ -23,7 +23,7 @@ final class ConditionReader {
             return threshold(map, depth + 1);
         }
         throw new IllegalArgumentException(
-                "condition details have an unsupported type or do not have the fields of their type");
+                "a transaction's 'condition.details' has an unsupported type, or the wrong fields for its type");
     }
 
     private Condition key(Object publicKey) {

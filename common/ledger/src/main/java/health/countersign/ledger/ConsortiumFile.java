@@ -14,12 +14,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * Reads and writes the consortium file, which contains the document, the lanes and all members' signatures. Every
- * organization and auditor starts from this file.
+ * Reads and writes the consortium file. It contains the members and their policies, the lane ids, and all members'
+ * signatures. Every organization and auditor starts from this file.
  */
 public final class ConsortiumFile {
     private static final JsonLimits LIMITS = JsonLimits.ofBytes(4_000_000);
-    /** Caches verified files. When all organizations run in one process, each of them reads the same bytes. */
+    /**
+     * A cache of verified consortium files, by digest. It helps when all organizations run in one process and read the
+     * same file.
+     */
     private static final SynchronizedLruCache<Digest, Consortium> VERIFIED = new SynchronizedLruCache<>(2);
 
     private ConsortiumFile() {}
@@ -60,7 +63,7 @@ public final class ConsortiumFile {
                 .filter(validator -> !PublicKeys.isValid(validator.key()))
                 .forEach(validator -> {
                     throw new MalformedException(
-                            "/ledger/validators", "the public key of a ledger validator is invalid");
+                            "/ledger/validators", "the public key of a ledger node (Tendermint validator) is invalid");
                 });
         if (!consortium.signedByAll(verifier)) {
             throw new MalformedException(

@@ -15,9 +15,9 @@ import net.i2p.crypto.eddsa.spec.EdDSANamedCurveTable;
 import net.i2p.crypto.eddsa.spec.EdDSAPublicKeySpec;
 
 /**
- * A strict wrapper around the BigchainDB driver's crypto-condition types, which do the encoding and hashing. This class
- * enforces a canonical encoding and size limits. It also serializes access, because the library shares one digest
- * between all its objects.
+ * Encodes, decodes and hashes crypto-conditions (the ledger's multi-signature format) with the BigchainDB driver. This
+ * class adds checks for canonical encoding and size. It also allows only one call at a time, because the driver shares
+ * one digest between all its objects.
  */
 final class CryptoConditions {
     private static final Object LIBRARY_LOCK = new Object();

@@ -8,8 +8,9 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Strict DER parser for fulfillments. It accepts only the tags that we use and minimal length encodings, and rejects
- * trailing bytes. It enforces the depth and leaf limits while descending.
+ * Strict DER parser for fulfillments, which hold the signatures of a transaction input. It accepts only the tags that
+ * we use and minimal length encodings, and rejects trailing bytes. It enforces the limits on nesting depth and number
+ * of keys while it parses.
  */
 final class DerReader {
     private static final int KEY = 0xA4;

@@ -8,9 +8,9 @@ import health.countersign.domain.SignatureVerifier;
 /** Builds and validates the transactions of one epoch. */
 public record EpochContext(Epoch epoch, BatchValidator validator, LaneTransactions transactions) {
     /**
-     * Creates the context for an epoch.
+     * Creates the batch validator and the transaction builder for an epoch.
      *
-     * @throws IllegalArgumentException if the epoch's seal policy cannot be expressed as a spending condition
+     * @throws IllegalArgumentException if the epoch's seal policy cannot be expressed as a ledger spending condition
      */
     public static EpochContext of(Epoch epoch, SignatureVerifier verifier) {
         return new EpochContext(epoch, new BatchValidator(epoch, verifier), new LaneTransactions(epoch.document()));

@@ -13,8 +13,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /**
- * The epochs that lane 0 has entered, as far as this process has read it. Lane 0 decides between competing amendments,
- * and every other lane follows the same sequence. Thread-safe.
+ * Tracks the sequence of epochs that this process has read from lane 0 so far. If two proposed epochs compete, the one
+ * committed on lane 0 wins, and all other lanes follow the same sequence. Thread-safe.
  */
 public final class Epochs {
     private final SignatureVerifier verifier;
@@ -31,7 +31,7 @@ public final class Epochs {
     }
 
     /**
-     * Returns the context for a consortium version.
+     * Returns the epoch of the given consortium version, with its batch validator and transaction builder.
      *
      * @throws UnsupportedTransactionException if lane 0 has not yet been read up to that version
      */
@@ -42,7 +42,9 @@ public final class Epochs {
         return entered.get((int) version - 1);
     }
 
-    /** Returns the amendment that ended the given version on lane 0, if there is one. */
+    /**
+     * Returns the amendment that replaced the given version of the consortium document on lane 0, or empty if none has.
+     */
     public Optional<Amendment> amendmentAfter(long version) {
         return version < entered.size() ? at(version + 1).epoch().amendment() : Optional.empty();
     }
@@ -76,8 +78,8 @@ public final class Epochs {
     }
 
     /**
-     * Returns whether the predicate holds for the validator of any epoch, trying the latest first. Use it only for
-     * display, never to decide validity.
+     * Returns whether the predicate is true for the {@link BatchValidator} of any epoch, trying the latest first. Use
+     * the result only for display, never to decide whether a change is valid.
      */
     public boolean anyMatch(Predicate<BatchValidator> holds) {
         for (int i = entered.size() - 1; i >= 0; i--) {

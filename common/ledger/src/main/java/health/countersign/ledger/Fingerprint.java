@@ -4,14 +4,15 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * The compact form of a condition that fulfillments and URIs use: its type, hash and cost, without its contents.
+ * The compact form of a ledger spending condition: its type, hash and cost, without its keys. Signed inputs and
+ * condition URIs refer to a condition in this form.
  *
  * @param threshold true for a threshold condition, false for a single key
  * @param hash the SHA-256 hash, as 64 lower-case hex digits
- * @param cost the maximum verification cost, in the units of the crypto-conditions draft
+ * @param cost the maximum verification cost, in the units of the IETF crypto-conditions draft
  */
 public record Fingerprint(boolean threshold, String hash, long cost) {
-    /** The cost of one Ed25519 signature. */
+    /** The cost that the IETF crypto-conditions draft assigns to verifying one Ed25519 signature. */
     public static final long KEY_COST = 131_072;
 
     public Fingerprint {
@@ -20,7 +21,7 @@ public record Fingerprint(boolean threshold, String hash, long cost) {
         }
     }
 
-    /** Returns the named-information URI. */
+    /** Returns this fingerprint as a named-information URI (RFC 6920). */
     public String uri() {
         String digest = Base64.getUrlEncoder()
                 .withoutPadding()

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Rejects asset data and metadata with keys that MongoDB does not accept, or with languages that its text index does
- * not support.
+ * Rejects transaction data that BigchainDB could not store in MongoDB: forbidden JSON keys, and {@code language} values
+ * that the text index does not support.
  */
 final class ForbiddenKeys {
     private static final Set<String> LANGUAGES = Set.of(

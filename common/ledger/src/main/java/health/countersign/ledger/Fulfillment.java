@@ -4,17 +4,20 @@ import health.countersign.domain.Signature;
 import java.util.List;
 
 /**
- * The proof that satisfies an output's condition: either a key's signature, or exactly as many fulfillments as a
- * threshold requires.
+ * The signatures that allow a transaction to spend an output. A fulfillment is either one key's signature, or a list of
+ * as many nested fulfillments as a threshold condition requires.
  */
 public sealed interface Fulfillment {
     /** The maximum size of a fulfillment that we write or read, in DER bytes. */
     int MAX_BYTES = 16 * 1024;
 
-    /** A signature by this key (base 58) over the input's message. */
+    /** A signature over a transaction input's signing digest, with the signer's public key in base 58. */
     record Signed(String publicKey, Signature signature) implements Fulfillment {}
 
-    /** The required number of fulfillments, and the fingerprints of the unfulfilled subconditions. */
+    /**
+     * The fulfillment of an m-of-n condition: fulfillments for m subconditions, and fingerprints (hashes) of the
+     * remaining ones.
+     */
     record Threshold(List<Fulfillment> fulfilled, List<Fingerprint> others) implements Fulfillment {
         public Threshold {
             fulfilled = List.copyOf(fulfilled);
@@ -25,7 +28,7 @@ public sealed interface Fulfillment {
         }
     }
 
-    /** Returns the fingerprint of the condition that this fulfills. */
+    /** Returns the fingerprint (type, hash and cost) of the spending condition that these signatures satisfy. */
     default Fingerprint condition() {
         return CryptoConditions.fingerprint(this);
     }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A transaction input without its fulfillment.
+ * A transaction input without its signatures (its fulfillment).
  *
  * @param ownersBefore public keys in base 58; the ledger does not check them, so they are untrusted
  * @param fulfills the output that this input spends; empty for a CREATE

@@ -16,18 +16,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers the transactions of one lane, from the last delivered one up to the head. All work runs on one Vert.x
- * context.
+ * Fetches the new transactions of one lane from the ledger, and passes them to the lane's handler in order. All work
+ * runs on one Vert.x context.
  */
 final class LaneCatchUp {
     private static final Logger LOG = LoggerFactory.getLogger(LaneCatchUp.class);
 
-    /** The maximum number of transactions held in memory. A longer gap is read block by block. */
+    /**
+     * The maximum number of undelivered transactions held in memory. If more are missing, they are read block by block.
+     */
     private static final int MAX_LINKS = 64;
 
     /**
-     * Limits the polling backoff. Polling is expensive, because a node searches all its data for the lane's head and
-     * returns the whole batch.
+     * The backoff between polls, in timer ticks. Polling is expensive, because a node searches all its data for the
+     * lane's latest transaction and returns the whole batch.
      */
     private static final Backoff POLL_TICKS = Backoff.doubling(1, 8);
 
@@ -64,7 +66,8 @@ final class LaneCatchUp {
     }
 
     /**
-     * Returns a future that succeeds once the lane has been delivered up to a head that a node reported after startup.
+     * Returns a future that succeeds once the handler has caught up with the lane. That is, it has received the
+     * transaction that a node reported as the latest after startup.
      */
     Future<Void> caughtUp() {
         return caughtUp.future();
@@ -75,7 +78,10 @@ final class LaneCatchUp {
         poll();
     }
 
-    /** Polls when no hint has arrived for some time. The interval starts short and grows exponentially. */
+    /**
+     * Handles a timer tick, and polls the ledger if no commit notification has arrived for some time. The polling
+     * interval starts short and grows exponentially.
+     */
     void tick() {
         ticksUntilPoll--;
         if (ticksUntilPoll == 0) {
@@ -135,8 +141,8 @@ final class LaneCatchUp {
     }
 
     /**
-     * Fetches the hinted transaction. Falls back to the head if there is no hint or the queried node does not have the
-     * transaction yet.
+     * Fetches the transaction that a commit notification named. If there is no notification, or the node does not have
+     * that transaction yet, fetches the lane's latest transaction instead.
      */
     private Future<Optional<Transaction>> target(Optional<Ledger.Committed> hinted) {
         return hinted.isEmpty()
@@ -164,8 +170,8 @@ final class LaneCatchUp {
     }
 
     /**
-     * Prepends ancestors until the chain connects to the last delivered transaction. Yields false if the gap is too
-     * long.
+     * Fetches the predecessors of the first transaction in {@code links} and prepends them, until it reaches the last
+     * delivered transaction. Yields false if too many are missing to hold in memory.
      */
     private Future<Boolean> collectAncestors(Deque<Transaction> links) {
         Transaction first = links.element();
@@ -176,7 +182,7 @@ final class LaneCatchUp {
             return Future.succeededFuture(false);
         }
         if (first.parent().isEmpty()) {
-            return Future.failedFuture(new LedgerUnavailable("the ledger node is lagging behind another node", null));
+            return Future.failedFuture(new LedgerUnavailable("cannot read the lane yet: the ledger node is lagging behind another node", null));
         }
         return onContext(ledger.find(first.parent().get().transactionId())).compose(parent -> {
             if (parent.isEmpty()) {
@@ -198,7 +204,10 @@ final class LaneCatchUp {
                 }));
     }
 
-    /** Completes a single promise instead of chaining futures, because the number of blocks is unbounded. */
+    /**
+     * Reads the blocks from {@code height} to {@code last} and delivers the lane's transactions in them. It completes
+     * one promise instead of chaining futures, because the number of blocks is unbounded.
+     */
     private void walkBlocks(long height, long last, Promise<Void> done) {
         if (height > last || closed) {
             done.complete();
@@ -228,8 +237,8 @@ final class LaneCatchUp {
                 .compose(at -> onContext(lane.handler().handle(tx, at)))
                 .onSuccess(handled -> {
                     delivered = Optional.of(tx.id());
-                    // This transaction had no hint if polling found it. The next may have none either, so poll again
-                    // soon.
+                    // If polling found this transaction, its commit notification was missed. The next may be missed
+                    // too, so poll again soon.
                     ticksBetweenPolls = knownHeight.isPresent() ? TICKS_AFTER_HINT : 1;
                     ticksUntilPoll = ticksBetweenPolls;
                     recentIds.add(tx.id());
@@ -258,7 +267,10 @@ final class LaneCatchUp {
                         && tx.parent().map(OutputReference::transactionId).equals(delivered);
     }
 
-    /** Returns a future with the same result that completes on this object's context, on a fresh stack. */
+    /**
+     * Returns a future with the same result that completes asynchronously on this object's Vert.x context, so that the
+     * call stack does not grow.
+     */
     private <T> Future<T> onContext(Future<T> future) {
         Promise<T> promise = Promise.promise();
         future.onComplete(result -> context.runOnContext(now -> promise.handle(result)));

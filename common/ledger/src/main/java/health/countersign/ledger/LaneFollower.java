@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Delivers the transactions of lanes in chain order, once each, starting at a checkpoint and continuing indefinitely.
- * The ledger's event stream only triggers a fetch. Each delivered transaction is fetched from a node and must spend the
- * previously delivered one.
+ * Reads lanes from the ledger continuously, starting at a checkpoint. It passes each transaction to a handler once, in
+ * lane order. Commit notifications only trigger a fetch: each transaction is read from a node, and must spend the
+ * output of the previous one.
  */
 public final class LaneFollower {
     /** The default initial polling interval for a lane without events. The interval grows while the lane stays idle. */

@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The spending condition (lock) of a lane. It is satisfied by the seal policy over either the organizations' seal keys
- * or their offline recovery keys, so that losing online keys never freezes a lane.
+ * The ledger condition that a lane's next transaction must satisfy. Enough organizations to meet the seal policy must
+ * sign, either all with their seal keys or all with their offline recovery keys. The second option ensures that losing
+ * online keys never blocks a lane.
  */
 public final class LaneSpendingCondition {
     /** The type of key with which the organizations sign. */
@@ -25,7 +26,7 @@ public final class LaneSpendingCondition {
         SEAL,
         RECOVERY;
 
-        /** Returns the organization's key for this branch. */
+        /** Returns the organization's public key of this type: its seal key or its recovery key. */
         public PublicKey of(Organization organization) {
             return this == SEAL
                     ? organization.keys().seal()
@@ -33,7 +34,7 @@ public final class LaneSpendingCondition {
         }
     }
 
-    /** A fulfillment with the organizations whose signatures it contains. */
+    /** The signatures for a transaction input (its fulfillment), with the organizations that made them. */
     public record SignedFulfillment(Fulfillment fulfillment, NavigableSet<OrganizationId> organizations) {}
 
     private final ResolvedPolicy policy;
@@ -81,7 +82,7 @@ public final class LaneSpendingCondition {
         return condition;
     }
 
-    /** Returns the organization that owns the key in the given branch. */
+    /** Returns the organization whose seal key or recovery key, as selected by {@code branch}, is the given key. */
     public Optional<OrganizationId> owner(Branch branch, String publicKey) {
         return keys.get(branch).entrySet().stream()
                 .filter(entry -> entry.getValue().equals(publicKey))
@@ -95,10 +96,12 @@ public final class LaneSpendingCondition {
     }
 
     /**
-     * Fulfills the condition with only the signatures of the lowest-id organizations that satisfy the policy. The same
-     * signatures therefore always produce the same fulfillment.
+     * Combines signatures into the fulfillment (multi-signature) of a transaction input, or returns empty if there are
+     * too few. It uses only as many as the policy needs, preferring the lowest organization ids, so the result is
+     * deterministic.
      *
-     * @param signatures verified signatures over the input's message, made with the branch's keys
+     * @param signatures verified signatures over the input's message, made with the type of key that {@code branch}
+     *     selects
      */
     public Optional<SignedFulfillment> fulfill(Branch branch, Map<OrganizationId, Signature> signatures) {
         Branch other = branch == Branch.SEAL ? Branch.RECOVERY : Branch.SEAL;
@@ -125,7 +128,7 @@ public final class LaneSpendingCondition {
             fulfill(each, branch, signatures).ifPresent(signedFulfillment -> results.put(each, signedFulfillment));
         }
         List<ResolvedPolicy> chosen = results.keySet().stream()
-                // Same order as ResolvedPolicy.choose.
+                // Prefer the lowest organization ids, in the same order as ResolvedPolicy.choose.
                 .sorted(Comparator.comparing(
                         each -> results.get(each).organizations().toString()))
                 .limit(threshold.needed())

@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Builds the transactions of a consortium's lanes. A draft is fully determined by the document, the lane and the batch,
- * so a recipient can rebuild it and compare.
+ * Builds the ledger transactions of a consortium's lanes. An unsigned transaction depends only on the consortium
+ * document, the lane and the batch, so a recipient can rebuild it and compare.
  */
 public final class LaneTransactions {
     private static final String KIND = "countersign-lane";
@@ -84,13 +84,19 @@ public final class LaneTransactions {
         return genesis(lane).withFulfillments(List.of(new Fulfillment.Threshold(signed, List.of())));
     }
 
-    /** Returns all founders, or only those in the seal policy if a transaction cannot hold that many signatures. */
+    /**
+     * Returns the founding members that must sign a lane's first transaction. These are all of them, unless a
+     * transaction cannot hold that many signatures. In that case, only those named in the seal policy sign.
+     */
     private Stream<Organization> genesisSigners() {
         boolean all = document.organizations().size() <= Condition.MAX_LEAVES;
         return document.organizations().stream().filter(founder -> all || isSealer(founder.id()));
     }
 
-    /** Returns the condition that the input of a genesis transaction fulfills. */
+    /**
+     * Returns the signature condition for a lane's first (genesis) transaction. It requires the seal key of every
+     * signing founder.
+     */
     Condition genesisCondition() {
         List<Condition> keys = genesisSigners()
                 .<Condition>map(founder -> new Condition.Key(sealKey(founder)))
@@ -116,9 +122,10 @@ public final class LaneTransactions {
     }
 
     /**
-     * Parses a draft received for this lane, and accepts it only if it equals the result of {@link #draft}.
+     * Parses an unsigned transaction that was received for a lane. It is accepted only if rebuilding it from its batch
+     * with {@link #draft} gives the same JSON.
      *
-     * @throws MalformedException if the draft differs or does not contain a batch
+     * @throws MalformedException if the transaction differs or does not contain a batch
      */
     public UnsignedTransaction read(String laneId, String text) {
         try {
@@ -134,17 +141,20 @@ public final class LaneTransactions {
             throw new MalformedException("/metadata", "the transaction's metadata is not a valid batch");
         }
         throw new MalformedException(
-                "", "the draft does not match the transaction rebuilt from its batch for this lane");
+                "", "the transaction to be sealed differs from the one that its batch should produce" + " on this lane");
     }
 
-    /** Parses a draft like {@link #read(String, String)}, taking the lane id from the consortium's annex. */
+    /**
+     * Parses an unsigned transaction like {@link #read(String, String)}, looking up the lane's id by its index in the
+     * consortium file.
+     */
     public UnsignedTransaction read(Consortium consortium, int lane, String text) {
         return read(consortium.lanes().get(lane), text);
     }
 
     /**
-     * Assembles the transaction from the valid seals of the lowest-id organizations that satisfy the seal policy. The
-     * same seals always produce the same bytes.
+     * Adds seals to an unsigned transaction. It uses only as many valid seals as the seal policy needs, preferring the
+     * lowest organization ids. The same seals therefore always produce the same bytes.
      */
     public AssemblyResult assemble(
             UnsignedTransaction draft, Map<OrganizationId, Signature> seals, SignatureVerifier verifier) {

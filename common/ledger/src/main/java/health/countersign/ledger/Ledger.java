@@ -19,7 +19,9 @@ public interface Ledger {
     /** Returns the committed transaction with the given id. */
     Future<Optional<Transaction>> find(String id);
 
-    /** Returns the last committed transaction of an asset, or empty if there is no such asset. */
+    /**
+     * Returns the last committed transaction of a BigchainDB asset, such as a lane, or empty if there is no such asset.
+     */
     Future<Optional<Transaction>> head(String assetId);
 
     /** Returns the heights of the blocks that contain the transaction: one if it is committed, otherwise none. */
@@ -29,12 +31,12 @@ public interface Ledger {
     Future<Optional<Block>> block(long height);
 
     /**
-     * Subscribes to commit notifications, which are delivered on the caller's context. They are only hints: some may be
-     * lost during a reconnect, which is reported to {@code onReconnected}.
+     * Subscribes to commit notifications, which are delivered on the caller's Vert.x context. Notifications can be lost
+     * while the connection is down, so {@code onReconnected} is called after each reconnect.
      */
     Future<Subscription> follow(Consumer<Committed> onCommitted, Runnable onReconnected);
 
-    /** A hint that a transaction was committed. */
+    /** A notification that a transaction was committed. Delivery of these notifications is not guaranteed. */
     record Committed(long height, String assetId, String transactionId) {}
 
     /** A block with its transactions in order. */

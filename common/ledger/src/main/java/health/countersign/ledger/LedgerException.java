@@ -21,7 +21,10 @@ public abstract sealed class LedgerException extends RuntimeException {
         }
     }
 
-    /** The outcome is unknown. Look the transaction up, and resend the same bytes if it is missing. */
+    /**
+     * Signals that a node may or may not have accepted the transaction. Look the transaction up, and resend the same
+     * bytes if it is missing.
+     */
     public static final class LedgerUnknown extends LedgerException {
         public LedgerUnknown(String message, Throwable cause) {
             super(message, cause);

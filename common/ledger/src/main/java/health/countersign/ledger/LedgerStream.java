@@ -47,7 +47,7 @@ final class LedgerStream {
         this.client = vertx.createWebSocketClient(new WebSocketClientOptions()
                 .setConnectTimeout((int) timeout)
                 .setMaxMessageSize(LIMITS.bytes())
-                // Detects a node that died without closing the connection, because it sends no pongs.
+                // The idle timeout detects a node that died without closing the connection: it stops answering pings.
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setReadIdleTimeout((int) READ_IDLE_TIMEOUT.toMillis()));
     }

@@ -19,9 +19,9 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Verifies the ledger's contents, trusting only the founding document. Presence on the ledger does not make a
- * transaction valid. Each segment of a lane is verified against the consortium version that applies there. The caller
- * must already have checked the founders' signatures ({@link Consortium#signedByAll}).
+ * Verifies the transactions on the ledger, trusting only the consortium's founding document. A transaction can be on
+ * the ledger and still be invalid. Each one is checked against the rules of its epoch. The caller must already have
+ * checked the founders' signatures ({@link Consortium#signedByAll}).
  */
 public final class LedgerVerifier {
     private final Consortium consortium;
@@ -40,8 +40,8 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Verifies a lane in chain order from its genesis, stopping at the first unsupported transaction. Lane 0 must be
-     * verified before the others.
+     * Verifies a lane's transactions in order, starting with the first. Stops at a transaction that uses an unknown
+     * protocol feature or an epoch not yet seen on lane 0. Lane 0 must therefore be verified before the others.
      */
     public LaneVerdict verifyLane(int lane, Iterable<Transaction> chain) {
         LaneOverlay state = LaneOverlay.genesis(lane, consortium.lanes().get(lane));
@@ -58,8 +58,8 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Verifies a lane's first transaction. The annex must name it, it must match the document, and the founders must
-     * have signed it.
+     * Verifies a lane's first (genesis) transaction. Its id must be listed in the consortium file, its content must
+     * match the consortium document, and the founding members must have signed it.
      */
     public TransactionVerdict verifyGenesis(Transaction tx, int lane) {
         LaneTransactions transactions = epochs.at(1).transactions();
@@ -74,8 +74,8 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Verifies the next transaction of a lane and applies each valid change to the state. If the transaction spends the
-     * head, the head advances even if the transaction is invalid, because the ledger has committed it.
+     * Verifies the next transaction of a lane and applies each valid change to the state. A transaction that spends the
+     * lane's latest output advances the lane even if it is invalid, because the ledger has committed it.
      *
      * @throws UnsupportedTransactionException if the transaction cannot be verified; the state is then unchanged
      */
@@ -118,8 +118,9 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Verifies an epoch transaction. Only the spending condition and the amendment decide whether the epoch starts. Any
-     * other violation is reported but does not undo the epoch.
+     * Verifies a transaction that starts a new epoch. The epoch starts if the amendment (the new consortium document)
+     * is valid and the output has the new epoch's spending condition. Any other violation is reported, but does not
+     * prevent the epoch from starting.
      */
     private TransactionVerdict verifyEpoch(
             Transaction tx, LaneOverlay state, LaneSpendingCondition lock, Amendment amendment) {
@@ -164,7 +165,10 @@ public final class LedgerVerifier {
                 : Optional.of(LedgerViolation.SEALS);
     }
 
-    /** Returns the violation, if any, in the transaction's new output or its owner claims. */
+    /**
+     * Checks that the transaction's output has the expected spending condition, and that the public keys it declares
+     * are the actual ones. Returns the violation, if any.
+     */
     private static Optional<LedgerViolation> outputViolation(
             Transaction tx, LaneSpendingCondition spent, LaneSpendingCondition next) {
         return tx.outputs().get(0).condition().equals(next.condition())
@@ -198,8 +202,8 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Returns whether the batch uses a later protocol feature. Released versions cannot read such a batch, so none of
-     * its changes is valid before the first amendment.
+     * Returns whether the batch uses a feature that was added after version 1 of the protocol. Older releases cannot
+     * read such a batch, so none of its changes is valid during the first epoch.
      */
     private static boolean usesLaterFeature(Batch batch) {
         return !batch.numbers().isEmpty()
@@ -208,8 +212,8 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Returns whether the transaction uses an unsupported later format. Before the first amendment, the members cannot
-     * have agreed on any format but the first.
+     * Returns whether the transaction's batch has a newer format than this program can read. This is always false in
+     * the first epoch, because the members cannot have agreed on a newer format yet.
      */
     private static boolean isOfLaterFormat(Transaction tx, LaneState state) {
         return state.version() > 1
@@ -224,8 +228,8 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Returns whether the signers satisfy the seal policy. Counts organizations rather than keys, and checks each
-     * branch of the spending condition separately.
+     * Returns whether the signers satisfy the seal policy, counting organizations rather than keys. Seal keys and
+     * recovery keys are counted separately and cannot be mixed.
      */
     private static boolean satisfiesSealPolicy(Fulfillment fulfillment, LaneSpendingCondition lock) {
         for (LaneSpendingCondition.Branch branch : LaneSpendingCondition.Branch.values()) {

@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses a node's HTTP 400 response. Only errors in the transaction's own bytes are permanent. {@code
- * InputDoesNotExist} may come from a lagging node, and {@code DoubleSpend} from resending a committed transaction, so
- * neither is permanent.
+ * Converts a ledger node's HTTP 400 response to an exception. Only a defect in the transaction itself is a permanent
+ * failure. {@code InputDoesNotExist} is not, because the node may be lagging. Neither is {@code DoubleSpend}, which
+ * resending a committed transaction can cause.
  */
 final class NodeErrorParser {
     private static final Pattern CLASS = Pattern.compile("^Invalid transaction \\(([A-Za-z]+)\\)");

@@ -11,7 +11,10 @@ import java.util.Optional;
 final class OwnerClaimsCheck {
     private OwnerClaimsCheck() {}
 
-    /** Returns the first false claim in a transaction that the ledger may have accepted. */
+    /**
+     * Checks that the owners, public keys and condition URIs that a transaction declares match its actual keys. Returns
+     * the first mismatch, if any.
+     */
     static Optional<LedgerViolation> violation(Transaction tx, List<Output> spent) {
         for (int i = 0; i < tx.inputs().size(); i++) {
             List<String> claimed = tx.inputs().get(i).ownersBefore();

@@ -33,8 +33,8 @@ public final class Transaction {
             tree = StrictJson.read(json, TransactionReader.LIMITS);
         } catch (MalformedJsonException malformed) {
             if (malformed.reason() == MalformedJsonException.Reason.NOT_AN_INT64) {
-                // Such a number has no canonical form here, and so no hash. On a real chain it would halt the chain
-                // permanently.
+                // A number that is not a 64-bit integer has no canonical form here, so the transaction has no valid
+                // hash. It would halt a real BigchainDB network permanently.
                 throw new InvalidTransactionException(BigchainDbError.INVALID_HASH, malformed.getMessage());
             }
             throw malformed;
@@ -51,7 +51,10 @@ public final class Transaction {
         return new TransactionReader(tree).read();
     }
 
-    /** Returns the id as 64 lower-case hex digits. It depends on which signers are in the fulfillments. */
+    /**
+     * Returns the transaction id as 64 lower-case hex digits. The id covers the signatures, so it depends on who
+     * signed.
+     */
     public String id() {
         return id;
     }
@@ -82,7 +85,7 @@ public final class Transaction {
         return body.metadata();
     }
 
-    /** Returns one fulfillment per input, in input order. */
+    /** Returns the signatures of each input (its fulfillment), in input order. */
     public List<Fulfillment> fulfillments() {
         return fulfillments;
     }

@@ -100,8 +100,8 @@ public final class TransactionBody {
     }
 
     /**
-     * Returns the canonical JSON with {@code null} for the id and fulfillments. The signed message covers this string
-     * plus the reference to the spent output.
+     * Returns the canonical JSON with {@code null} in place of the id and the signatures. Signers sign the hash of this
+     * string followed by the reference to the spent output.
      */
     public String text() {
         return parts.text(unsigned());

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Parses a transaction from JSON, running the checks in the same order as BigchainDB 2.2.2: id, schema, forbidden keys,
- * fulfillments, outputs. It also rejects input that would break the ledger. For example, a number beyond int64 halts a
- * chain permanently.
+ * Parses a transaction from JSON, and runs the checks in the same order as BigchainDB 2.2.2: id, schema, forbidden
+ * keys, signature encoding, outputs. It also rejects input that would break the ledger. For example, a number beyond
+ * int64 halts a BigchainDB network permanently.
  */
 record TransactionReader(Object tree) {
     /** The maximum canonical size of a transaction that is sent to a node, in bytes. */
@@ -103,7 +103,7 @@ record TransactionReader(Object tree) {
     private static Fulfillment fulfillment(Object fulfillment) {
         if (!(fulfillment instanceof String text)) {
             throw new InvalidTransactionException(
-                    BigchainDbError.INVALID_SIGNATURE, "an input's fulfillment is not signed");
+                    BigchainDbError.INVALID_SIGNATURE, "a transaction input is not signed: its 'fulfillment' is not a string");
         }
         try {
             return Fulfillment.of(text);
@@ -120,7 +120,8 @@ record TransactionReader(Object tree) {
         Condition condition;
         try {
             condition = Condition.of(lock.get("details"));
-            // A key that is not a curve point has no fingerprint, and no one could ever sign with it.
+            // Computing the fingerprint rejects any key that is not a curve point. Nobody could ever sign with such a
+            // key.
             CryptoConditions.fingerprint(condition);
         } catch (IllegalArgumentException unsupported) {
             throw new InvalidTransactionException(BigchainDbError.VALIDATION, unsupported.getMessage());

@@ -7,8 +7,8 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /**
- * BigchainDB's transaction schema 2.0 for CREATE and TRANSFER. The patterns are copied unchanged, and most of them are
- * unanchored.
+ * Validates a CREATE or TRANSFER transaction against BigchainDB's JSON schema 2.0. The regular expressions are copied
+ * from that schema unchanged, so most of them are unanchored.
  */
 final class TransactionSchema {
     private static final Set<String> FIELDS =

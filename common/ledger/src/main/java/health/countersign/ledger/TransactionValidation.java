@@ -15,9 +15,9 @@ import java.util.Set;
 public record TransactionValidation(CommittedTransactions committed, SignatureVerifier signatures) {
 
     /**
-     * Checks that a transaction may follow the given transactions in the same block.
+     * Validates a transaction against the committed transactions and those that precede it in its block.
      *
-     * @throws InvalidTransactionException if it may not, with the error class that the ledger would report
+     * @throws InvalidTransactionException if it is invalid, with the error class that the ledger would report
      */
     public void check(Transaction tx, List<Transaction> block) {
         if (tx.operation() == Operation.CREATE) {

@@ -11,12 +11,15 @@ public record UnsignedTransaction(Batch batch, TransactionBody body) {
         return body.message(0);
     }
 
-    /** Returns the position that identifies this draft. */
+    /**
+     * Returns the identifier of this unsigned transaction: its lane, sequence number, attempt number and signing
+     * digest.
+     */
     public BatchPosition position() {
         return new BatchPosition(batch.lane(), batch.seq(), batch.attempt(), Digest.ofBytes(message()));
     }
 
-    /** Returns the canonical JSON of the transaction, with {@code null} for its id and fulfillment. */
+    /** Returns the canonical JSON of the transaction, with {@code null} in place of its id and signatures. */
     public String text() {
         return body.text();
     }

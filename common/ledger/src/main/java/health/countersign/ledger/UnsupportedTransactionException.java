@@ -21,14 +21,17 @@ public final class UnsupportedTransactionException extends IllegalStateException
     }
 
     /**
-     * Returns true if the transaction can be interpreted after more of lane 0 is read, and false if it needs a newer
-     * version of the program.
+     * Returns true if the transaction starts an epoch that has not yet been read from lane 0, so that a retry can
+     * succeed. Returns false if the transaction needs a newer version of this program.
      */
     public boolean isEarly() {
         return early;
     }
 
-    /** Returns the violation to report if all of lane 0 has already been read. */
+    /**
+     * Returns this failure as a ledger violation, for a verifier's report. Use it only after all of lane 0 has been
+     * read, because a missing epoch could otherwise still appear.
+     */
     public LedgerViolation violation() {
         return early ? LedgerViolation.EPOCH_EARLY : LedgerViolation.UNKNOWN_FORM;
     }

@@ -95,7 +95,10 @@ class AmendmentSignatureCounterTest {
                 .isFalse();
     }
 
-    /** The attack fails even if the thief deceives most members. */
+    /**
+     * A thief with a member's online keys cannot replace that member's keys, even if most other members are tricked
+     * into signing.
+     */
     @Test
     void stolenOperationalKeyCannotRotateKeys() {
         Amendment byThief = SECOND.accepted(SECOND.amend().rotatingKeys(CLINIC).unsigned(), CLINIC);

@@ -101,7 +101,10 @@ class AmendmentValidatorTest {
                 .contains("the public key of a ledger validator is invalid");
     }
 
-    /** Otherwise a majority could redirect the calls meant for a member to itself. */
+    /**
+     * An amendment may set a member's service URL only together with new keys. Otherwise a majority could redirect the
+     * calls meant for that member.
+     */
     @Test
     void rejectsContactForMemberWithoutNewKeys() {
         assertThat(violation(SECOND, SECOND.amend().withContact(CLINIC)))

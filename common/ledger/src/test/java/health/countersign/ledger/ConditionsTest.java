@@ -66,7 +66,7 @@ class ConditionsTest {
             read += parsesAs(changed, condition) ? 1 : 0;
             assertRejected(Arrays.copyOf(der, i));
         }
-        // Only a change within a signature's own bytes still yields a fulfillment of the same condition.
+        // Only bit flips inside a 64-byte signature may leave bytes that still parse and match the same condition.
         assertThat(read).isEqualTo(64 * Fulfillment.of(base64(der)).signatures().size());
         assertRejected(Arrays.copyOf(der, der.length + 1));
     }

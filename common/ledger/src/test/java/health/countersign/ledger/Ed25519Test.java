@@ -62,7 +62,7 @@ class Ed25519Test {
 
     @Test
     void rejectsKeysNotOfPrimeOrder() throws IOException {
-        // Cases 6 and 7 have a valid key and a scalar that is too large.
+        // Skip test cases 6 and 7 (key 442aad9f). Their key is valid, and only their signature's scalar is too large.
         crafted()
                 .map(each -> (String) each.get("pub_key"))
                 .filter(key -> !key.startsWith("442aad9f"))

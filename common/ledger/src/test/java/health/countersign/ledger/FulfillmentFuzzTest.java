@@ -9,7 +9,10 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
  * Fuzzes the fulfillment parser with arbitrary input. Set {@code JAZZER_FUZZ=1} to run an open-ended fuzzing session.
  */
 class FulfillmentFuzzTest {
-    /** Each fulfillment must have exactly one encoding. Accepting a second one would give a transaction a second id. */
+    /**
+     * Checks that any accepted signature structure (fulfillment) encodes back to the same text. A second accepted
+     * encoding would give a transaction a second id.
+     */
     @FuzzTest
     void whatIsReadIsWhatWasWritten(byte[] input) {
         String text = new String(input, UTF_8);

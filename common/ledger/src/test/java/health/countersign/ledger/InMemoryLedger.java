@@ -91,7 +91,7 @@ public final class InMemoryLedger implements Ledger {
         });
     }
 
-    /** Returns the number of head requests so far. */
+    /** Returns how often the latest transaction of an asset has been requested. */
     synchronized int headRequests() {
         return headRequests;
     }

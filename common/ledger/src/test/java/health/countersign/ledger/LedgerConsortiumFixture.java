@@ -123,7 +123,7 @@ public final class LedgerConsortiumFixture {
         return consortium;
     }
 
-    /** Returns this consortium with an annex that names the given chain. */
+    /** Returns this consortium's file with the given blockchain added to it, signed again by all members. */
     public Consortium onChain(LedgerChain chain) {
         Optional<LedgerChain> agreed = Optional.of(chain);
         byte[] annex = Consortium.annexBytes(consortium.document(), consortium.lanes(), agreed);
@@ -155,19 +155,19 @@ public final class LedgerConsortiumFixture {
         return card.lane(LANES) == lane ? card : card(lane);
     }
 
-    /** Returns an endorsed change that opens the card. */
+    /** Returns a fully approved change that creates the card. */
     public EndorsedChange opening(CardId card) {
         TestEpoch first = TestEpoch.first(this);
         return first.endorsed(first.opening(card, Parties.ALL, HOSPITAL_A));
     }
 
-    /** Returns the draft of a batch at the given position in a lane. */
+    /** Returns the unsigned transaction for a batch at the given position in a lane. */
     public UnsignedTransaction draft(int lane, long seq, String parent, List<EndorsedChange> changes) {
         Batch batch = new Batch(consortium.document().version(), lane, seq, parent, 1, changes, List.of());
         return transactions.draft(consortium.lanes().get(lane), batch);
     }
 
-    /** Returns the transaction that results from sealing the draft with the given organizations' keys. */
+    /** Seals the unsigned transaction with the given organizations' keys, and returns the signed transaction. */
     public Transaction seal(UnsignedTransaction draft, OrganizationId... organizations) {
         return transactions
                 .assemble(draft, seals(draft, organizations), ed25519)
@@ -184,8 +184,8 @@ public final class LedgerConsortiumFixture {
     }
 
     /**
-     * Returns the genesis followed by the given number of batches. Each batch has one change, and the first change
-     * opens the card.
+     * Returns a lane's first (genesis) transaction, followed by the given number of batches. Each batch has one change
+     * to the same card, and the first change creates that card.
      */
     public List<Transaction> chain(int lane, int batches) {
         List<Transaction> chain = new ArrayList<>(List.of(genesis(lane)));
@@ -217,8 +217,8 @@ public final class LedgerConsortiumFixture {
     }
 
     /**
-     * Returns terms for the identity and medical sections. Both are written by the medical role and use the given
-     * endorsement policy.
+     * Returns the access rules for the identity and medical sections. Organizations with the medical role write both,
+     * under the given endorsement policy.
      */
     public static Map<Section, SectionTerms> sections(String policy) {
         Set<Role> medical = Set.of(new Role("medical"));

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One of 56 test transactions with the result that a real BigchainDB 2.2.2 node returned for it, and the ledger state
- * at that time.
+ * One of 56 test transactions. It comes with the ledger state in which it was posted, and the result that a real
+ * BigchainDB 2.2.2 node returned.
  *
  * @param committed the JSON trees of the transactions that were already committed
  * @param block the JSON trees of the earlier transactions in the same block
@@ -50,7 +50,10 @@ public record LedgerVector(
         return text.getBytes(UTF_8);
     }
 
-    /** Returns whether the real ledger accepts the transaction even though it contains false claims. */
+    /**
+     * Returns whether the real ledger accepts this transaction although it is flawed, for example because it declares
+     * the wrong owners or public keys.
+     */
     public boolean hasFalseClaims() {
         return name.startsWith("w");
     }

@@ -209,8 +209,8 @@ class LedgerVerifierTest {
     }
 
     /**
-     * Builds a transaction that dishonest members could seal, with arbitrary metadata, spending condition and owner
-     * claims.
+     * Builds a sealed transaction as dishonest members could, with arbitrary metadata, spending condition and {@code
+     * owners_before}.
      */
     private Transaction transaction(Map<String, Object> metadata, Condition lock, List<String> owners) {
         TransactionBody body = TransactionBody.of(

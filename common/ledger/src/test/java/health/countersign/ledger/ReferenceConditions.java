@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** A straightforward second implementation of the crypto-conditions draft, used as a reference in tests. */
+/**
+ * A second, straightforward implementation of the IETF crypto-conditions draft. Tests compare the production encoding
+ * with it.
+ */
 final class ReferenceConditions {
     private static final byte[] KEY_COST = {0x02, 0x00, 0x00};
 
@@ -66,7 +69,10 @@ final class ReferenceConditions {
                 + 1024L * costs.size();
     }
 
-    /** A fulfillment in the reference encoding, together with our representation of it. */
+    /**
+     * A fulfillment (the signatures for a condition) in two forms: the DER bytes from the reference implementation, and
+     * the production object.
+     */
     record Fulfilled(Bytes encoded, Fulfillment ours) {
         byte[] der() {
             return encoded.array();

@@ -74,7 +74,9 @@ public final class TestAmendmentBuilder {
         return this;
     }
 
-    /** Adds a contact for the organization. Contacts must be added in ascending order of id. */
+    /**
+     * Adds a service URL and token keys for the organization. Calls must be made in ascending order of organization id.
+     */
     public TestAmendmentBuilder withContact(OrganizationId id) {
         contacts.add(new Amendment.Contact(id, "https://%s.example".formatted(id), "{\"keys\":[]}"));
         return this;

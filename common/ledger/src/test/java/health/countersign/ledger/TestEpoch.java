@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 
 /** One version of a {@link LedgerConsortiumFixture}, with methods that sign as its members. Immutable. */
 public final class TestEpoch {
-    /** The default consortium at its founding. {@code SECOND} is that consortium after its first amendment. */
+    /** The default test consortium in its first epoch. {@code SECOND} is the same consortium in its second epoch. */
     public static final TestEpoch FIRST = first(new LedgerConsortiumFixture("laptop"));
 
     public static final TestEpoch SECOND = FIRST.amended();
@@ -107,7 +107,10 @@ public final class TestEpoch {
 
     // ---- keys and amendments ----------------------------------------------------------------------------------------
 
-    /** Returns an organization's current key for a use, or its last key if it is a former member. */
+    /**
+     * Returns an organization's current key of the given kind, such as {@code seal}. For a former member, returns its
+     * last key.
+     */
     public SigningKey key(OrganizationId organization, String use) {
         return key(epoch().currentOrFormerMember(organization).orElseThrow(), use);
     }
@@ -121,19 +124,25 @@ public final class TestEpoch {
                 .orElseThrow();
     }
 
-    /** Returns the key that an organization gets if the given version assigns it a new one. */
+    /**
+     * Returns the deterministic test key that an organization receives when it joins or rotates its keys in the given
+     * consortium version.
+     */
     SigningKey keyOfVersion(OrganizationId organization, String use, long version) {
         return fixture.key(organization, version == 1 ? use : use + "/" + version);
     }
 
-    /** Returns the amendment with added signatures by the given members' recovery keys from before the amendment. */
+    /** Returns the amendment after the given members have signed it with their current recovery keys. */
     public Amendment signed(Amendment amendment, OrganizationId... members) {
         return amendment.plusSignatures(Stream.of(members)
                 .map(id -> signature(amendment, id, key(id, "recovery")))
                 .toList());
     }
 
-    /** Returns the amendment with added signatures by the recovery keys that it assigns to the given members. */
+    /**
+     * Returns the amendment after the given members have signed it with their new recovery keys, as listed in the
+     * amendment itself.
+     */
     public Amendment accepted(Amendment amendment, OrganizationId... members) {
         return amendment.plusSignatures(Stream.of(members)
                 .map(id -> amendment.document().organization(id).orElseThrow())
@@ -156,27 +165,33 @@ public final class TestEpoch {
 
     // ---- changes ----------------------------------------------------------------------------------------------------
 
-    /** Returns the header of a change that opens a card. */
+    /** Returns the header of a change that creates a card. */
     public Header opening(CardId card, Parties parties, OrganizationId author) {
         Stream<Touch> touches = Stream.of(TouchKey.CARD, TouchKey.keys(Section.IDENTITY))
                 .map(name -> new Touch(TouchKey.structural(card, name), Optional.empty()));
         return header(card, parties, author, touches, Optional.empty());
     }
 
-    /** Returns the header of a change that adds an entry to the identity section of an open card. */
+    /** Returns the header of a change that adds a resource to the identity section of an existing card. */
     public Header addition(CardId card, Parties parties, OrganizationId author) {
         Touch entry = new Touch(TouchKey.of(Ed25519.newSeed(), "Patient/1"), Optional.empty());
         return header(card, parties, author, Stream.of(entry), Optional.empty());
     }
 
-    /** Returns the header of a handover, based on the change that set the card's current parties. */
+    /**
+     * Returns the header of a change that replaces a card's parties (a handover). {@code base} is the change that set
+     * the current parties.
+     */
     public Header handover(Header base, OrganizationId author, OrganizationId... next) {
         Touch card = new Touch(TouchKey.structural(base.card(), TouchKey.CARD), Optional.of(ChangeId.of(base)));
         Handover handover = new Handover(Stream.of(next).sorted().toList(), true);
         return header(base.card(), base.newParties().orElseThrow(), author, Stream.of(card), Optional.of(handover));
     }
 
-    /** Turns the headers into a group. Each gets its own commitment and requires its predecessor. */
+    /**
+     * Returns copies of the headers that form a group, so that they must be committed together. Each copy gets a random
+     * content hash and depends on the preceding one.
+     */
     public static List<Header> asGroup(Header... headers) {
         List<Digest> group =
                 Stream.of(headers).map(header -> Digest.of(Ed25519.newSeed())).toList();
@@ -234,8 +249,8 @@ public final class TestEpoch {
     }
 
     /**
-     * Returns the change approved by all other parties with their keys of this epoch. The header may be of this or an
-     * earlier version.
+     * Returns the change with the approvals of all parties except its author, signed with their keys of this epoch. The
+     * header may come from this epoch or an earlier one.
      */
     public EndorsedChange endorsed(Header header) {
         Proposal proposal = proposal(header);
@@ -278,7 +293,7 @@ public final class TestEpoch {
         return context.transactions().draft(consortium.lanes().get(batch.lane()), batch);
     }
 
-    /** Seals a draft with the members' seal keys. */
+    /** Signs an unsigned transaction with the members' seal keys. */
     public Transaction seal(UnsignedTransaction draft) {
         return context.transactions()
                 .assemble(draft, seals(draft, "seal"), fixture.ed25519())
@@ -286,7 +301,7 @@ public final class TestEpoch {
                 .orElseThrow();
     }
 
-    /** Seals a draft with the members' recovery keys. */
+    /** Signs an unsigned transaction with the members' offline recovery keys instead of their seal keys. */
     public Transaction recover(UnsignedTransaction draft) {
         return context.transactions()
                 .recover(draft, seals(draft, "recovery"), fixture.ed25519())

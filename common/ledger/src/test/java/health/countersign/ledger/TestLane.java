@@ -22,7 +22,7 @@ public final class TestLane {
     private final LaneOverlay state;
     private TestEpoch epoch;
 
-    /** Creates a lane that contains only its genesis. */
+    /** Creates a lane that contains only its first (genesis) transaction. */
     public TestLane(TestEpoch first, int lane) {
         this.epoch = first;
         this.state = LaneOverlay.genesis(lane, first.consortium().lanes().get(lane));

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A single test key that creates assets and transfers them to itself. */
+/**
+ * Builds and signs test transactions with a single key. It creates BigchainDB assets and transfers them to the same
+ * key.
+ */
 public final class Wallet {
     public static final Ed25519 ED25519 = Ed25519.preferred();
 

@@ -77,7 +77,7 @@ public final class InMemoryConsortium implements AutoCloseable {
     private static final int INDEX_IN_BATCH = 0;
     private static final Ed25519 ED25519 = Ed25519.preferred();
 
-    /** One organization. */
+    /** One organization of the test consortium, with its database, signer and reviewer. */
     public record MemberNode(LocalMember self, Database database, ProposalSigner signer, Reviewer reviewer) {
         public <T> T write(Function<Session, T> work) {
             return database.write(work).join();
@@ -120,7 +120,10 @@ public final class InMemoryConsortium implements AutoCloseable {
             return new ProposalSubmitted(proposal, submitted.ciphertext(), submitted.wraps());
         }
 
-        /** Applies an outcome, and returns the proposals that this organization resubmits as a result. */
+        /**
+         * Applies the validator's decision on a proposal, and returns the proposals that this organization resubmits as
+         * a result.
+         */
         public List<ProposalSubmitted> resubmit(Event outcome) {
             Resubmitter resubmitter = new Resubmitter(self, signer, InstantSource.fixed(NOW));
             return write(session -> resubmitter.resubmit(session, new ProposalTable(session).recordOutcome(outcome)))
@@ -147,7 +150,7 @@ public final class InMemoryConsortium implements AutoCloseable {
             return self.keys(self.epoch()).orElseThrow();
         }
 
-        /** Receives a proposal as if from the event log, and returns the response. */
+        /** Receives a proposal as if from Kafka, and returns this organization's approval or refusal. */
         public Optional<ReviewResponse> receive(ProposalSubmitted submitted) {
             return write(session -> reviewer.onProposal(session, submitted, NOW));
         }
@@ -212,8 +215,8 @@ public final class InMemoryConsortium implements AutoCloseable {
     }
 
     /**
-     * Makes all lanes enter the next version at every organization. The function computes the new members and their
-     * keys.
+     * Starts a new epoch, with a changed membership, on all lanes at every organization. The given function computes
+     * the new members and their keys.
      */
     public void amend(UnaryOperator<Stream<Organization>> members) {
         ConsortiumDocument before = member("hospital-a").self().document();
@@ -299,12 +302,12 @@ public final class InMemoryConsortium implements AutoCloseable {
         nodes.values().forEach(node -> node.run(session -> new ProposalTable(session).recordOutcome(rejected)));
     }
 
-    /** Opens and commits a card as hospital-a. */
+    /** Creates and commits a card as hospital-a. */
     public CardId openCard() {
         return openCard("hospital-a", patient());
     }
 
-    /** Opens and commits a card with the given Patient as the given organization. */
+    /** Creates and commits a card with the given Patient as the given organization. */
     public CardId openCard(String organization, Content.Entry patient) {
         CardId card = CardId.random();
         write(organization, opening(card, patient));
@@ -335,7 +338,9 @@ public final class InMemoryConsortium implements AutoCloseable {
         return submission(card, Optional.empty(), Map.of(), entries);
     }
 
-    /** Returns a change that names the versions that it replaces. */
+    /**
+     * Returns a submission that updates an entry, with explicit base versions (the versions that the author last saw).
+     */
     public static Submission change(CardId card, Map<String, Optional<ChangeId>> bases, Content.Entry entry) {
         return submission(card, Optional.empty(), bases, entry);
     }
@@ -369,7 +374,7 @@ public final class InMemoryConsortium implements AutoCloseable {
                         + "\"effectiveDateTime\":\"2026-01-02T10:00:00Z\"");
     }
 
-    /** Returns the card's only Consent, which names a member as a reader. */
+    /** Returns a Consent entry with the fixed id {@code c1} that names a member as a reader of the card. */
     public static Content.Entry consent(String status, String reader) {
         return entry("Consent", "c1", """
                 "status":"%s","patient":{"reference":"Patient/p1"},"category":[{"text":"x"}],

@@ -13,7 +13,7 @@ public abstract class InMemoryConsortiumTestBase {
     @AutoClose
     protected InMemoryConsortium consortium;
 
-    /** The node of hospital-a. */
+    /** The organization hospital-a in the test consortium. */
     protected InMemoryConsortium.MemberNode hospital;
 
     @BeforeEach

@@ -58,7 +58,8 @@ public final class RunningService {
                         "The service is starting or stopping.",
                         () -> running.get() ? Future.succeededFuture() : Future.failedFuture("starting or stopping"));
         ServiceContext context = new ServiceContext(WallClock.system(), metrics, health);
-        // Use a promise without a context, because this Vert.x instance runs no callbacks once it is closed.
+        // Use a promise that is not bound to a Vert.x context. A failure is reported after Vert.x is closed, when it no
+        // longer runs callbacks.
         Promise<RunningService> started = Promise.promise();
         ManagementServer.start(vertx, settings.management(), health, metrics)
                 .compose(management -> vertx.deployVerticle(verticle.apply(settings, context))

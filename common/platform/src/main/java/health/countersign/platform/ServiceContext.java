@@ -9,7 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import java.time.InstantSource;
 
-/** The shared services that the hosting program provides to every verticle. */
+/** The clock, metrics registry, health checks and Kafka access that the hosting program provides to every verticle. */
 public record ServiceContext(InstantSource clock, MeterRegistry metrics, Health health, EventLogs logs) {
     /** Creates the context for a program that runs a single service. */
     public ServiceContext(InstantSource clock, MeterRegistry metrics, Health health) {
@@ -17,8 +17,8 @@ public record ServiceContext(InstantSource clock, MeterRegistry metrics, Health 
     }
 
     /**
-     * Publishes a metric that shows whether this start created a new access audit log. That is expected only once. On a
-     * later start, it means that the previous log is missing.
+     * Publishes a metric that shows whether the service created a new access audit log at startup. This should happen
+     * only on the very first start. On any other start, it means that the previous log is missing.
      */
     public void reportAuditLogStart(boolean isNew) {
         double since = isNew ? clock.instant().getEpochSecond() : 0;
@@ -27,7 +27,7 @@ public record ServiceContext(InstantSource clock, MeterRegistry metrics, Health 
                 .register(metrics);
     }
 
-    /** Opens the event log for this verticle. */
+    /** Opens this verticle's connection to the event log, that is, to Countersign's Kafka topics. */
     public EventLog log(Vertx vertx, KafkaSettings settings) {
         return logs.open(vertx, settings, metrics);
     }

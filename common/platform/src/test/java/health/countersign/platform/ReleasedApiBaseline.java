@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The public interface of a released version, which must keep working. It is stored as lists with one item per line in
- * that version's folder under {@code infra/released}. At release time, {@code -DwriteReleased=VERSION} writes the
- * lists.
+ * The public interface of a released version, which newer versions must still support. It is stored as text files with
+ * one item per line, in that version's folder under {@code infra/released}. At release time, run the tests with {@code
+ * -DwriteReleased=VERSION} to write the files.
  */
 public record ReleasedApiBaseline(String version) {
     private static final Path VERSIONS = Path.of("../../infra/released");
@@ -27,13 +27,16 @@ public record ReleasedApiBaseline(String version) {
         }
     }
 
-    /** Returns the items of a list, or an empty list if this version does not have it. */
+    /** Returns the lines of the named baseline file, or an empty list if this version has no such file. */
     public List<String> items(String list) throws IOException {
         Path file = VERSIONS.resolve(version).resolve(list);
         return Files.exists(file) ? Files.readAllLines(file) : List.of();
     }
 
-    /** Asserts that the current items include every item that a released version has in this list. */
+    /**
+     * Asserts that no item has been removed: each line of the named baseline file, in every released version, must be
+     * among the current items.
+     */
     public static void check(String list, Collection<String> current) throws IOException {
         for (ReleasedApiBaseline released : versions()) {
             assertThat(released.items(list))
@@ -45,8 +48,8 @@ public record ReleasedApiBaseline(String version) {
     }
 
     /**
-     * Writes the list if a version is being released. Call it only after checking that no item of an earlier version is
-     * missing.
+     * Writes the current items to the named baseline file if {@code -DwriteReleased} is set. Call it only after
+     * checking that no item of an earlier version is missing.
      */
     public static void write(String list, Collection<String> current) throws IOException {
         String version = System.getProperty("writeReleased");

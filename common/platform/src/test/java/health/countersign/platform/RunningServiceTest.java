@@ -72,7 +72,10 @@ class RunningServiceTest {
         assertThat(stopped).isTrue();
     }
 
-    /** The service stays ready for callers that can still read, but operators must learn about the outage. */
+    /**
+     * When an optional component is down, the service stays ready so that callers can still read. Its readiness
+     * response must show the outage to operators.
+     */
     @Test
     void staysReadyAndReportsOutageOfOptionalComponent() throws Exception {
         RunningService service =

@@ -79,8 +79,8 @@ record AccessSummaryApi(LocalMember self, StoreExecutor store, RemoteAuditLogCli
     }
 
     /**
-     * Requires that an organization is a party or a reader of the card. Other organizations can neither query nor be
-     * queried about it.
+     * Responds with 404 unless the organization is a party of the card or has had read access to it. Only such
+     * organizations may exchange the card's audit log.
      */
     private void requireParty(Session session, CardId card, OrganizationId organization) {
         boolean hasRead = self.visibleParties(session, card).isPresent()

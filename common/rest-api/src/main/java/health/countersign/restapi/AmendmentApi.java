@@ -38,7 +38,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The endpoints for amendments in force, for amendments that members are signing, and for the consortium's status. */
+/**
+ * The endpoints for amendments (new versions of the consortium document), both adopted and still being signed, and for
+ * the consortium's status.
+ */
 record AmendmentApi(
         LocalMember self,
         StoreExecutor store,
@@ -87,8 +90,8 @@ record AmendmentApi(
     }
 
     /**
-     * Returns the signature status of an amendment. A signature that arrives just after the epoch began is late, but is
-     * not an error.
+     * Returns which members have signed an amendment (a new version of the consortium document). A signature that
+     * arrives just after the amendment took effect is not an error.
      */
     private AmendmentStatus signatureStatus(Amendment amendment) {
         Epoch latest = self.epoch();
@@ -125,7 +128,7 @@ record AmendmentApi(
                     409,
                     "amendment-outdated",
                     "Amendment based on another version",
-                    "The amendment is not based on the current consortium version, %d. Draft it again."
+                    ("The amendment is not based on the current version of the consortium document, %d." + " Create a new amendment from that version.")
                             .formatted(latest.version()));
         }
         Optional<String> flaw = AmendmentValidator.findViolation(latest, amendment)

@@ -18,8 +18,8 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * The endpoint from which other readers fetch the encrypted file of an attachment. The file's name and key are in the
- * entry.
+ * The endpoint from which other organizations download the encrypted file of an attachment. They find the file's name
+ * and decryption key in the card entry that references it.
  */
 record AttachmentApi(LocalMember self, StoreExecutor store, AttachmentFiles files) {
 

@@ -26,7 +26,11 @@ record AuditLogPage(long after, int limit) {
                 RequestParameters.afterNumber(context), hasLimit ? RequestParameters.limit(context) : DEFAULT_LIMIT);
     }
 
-    /** @param forPatient whether to redact text that can name other patients */
+    /**
+     * Reads this page of a card's access audit log and renders it as a response.
+     *
+     * @param forPatient whether to redact text that can name other patients
+     */
     ApiResponse read(Session session, CardId card, boolean forPatient) {
         return page(
                 new AuditLogTable(session).of(card, after, limit),
@@ -36,7 +40,10 @@ record AuditLogPage(long after, int limit) {
                         forPatient ? PatientAuditView.redact(loggedAccess.event()) : loggedAccess.event()));
     }
 
-    /** Renders a page of citations, from all cards, that no claim followed. */
+    /**
+     * Renders a page of audit log entries, from all cards, in which an organization requested proof of care but then
+     * submitted no claim.
+     */
     ApiResponse unclaimed(List<LoggedAccess> page) {
         return page(
                 page,

@@ -16,8 +16,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Sends a card or its history. A large inline attachment has both {@code data}, which clients of release 5511a7d0 read,
- * and the file reference in {@code _data}, which clients of release 9781805c read.
+ * Sends a card or its history as an HTTP response. A large attachment is sent in two forms, for compatibility. Clients
+ * of release 5511a7d0 read the inline {@code data}, and clients of release 9781805c read the file reference in {@code
+ * _data}.
  */
 record CardResponseWriter(StoreExecutor store, AttachmentFiles files) {
     /** A serialized response body, and the positions in it where a file reference replaces inline data. */
@@ -31,7 +32,8 @@ record CardResponseWriter(StoreExecutor store, AttachmentFiles files) {
     }
 
     /**
-     * Returns a function that sends a body in the form that the query parameter {@code attachments} selects.
+     * Returns a function that sends a response body. The query parameter {@code attachments} selects whether
+     * attachments are inline or only referenced.
      *
      * @throws health.countersign.platform.http.ProblemException with status 400 if the parameter is invalid
      */
@@ -43,7 +45,10 @@ record CardResponseWriter(StoreExecutor store, AttachmentFiles files) {
         };
     }
 
-    /** Returns a function that sends a body with its entries as they were signed, that is, with file references. */
+    /**
+     * Returns a function that sends a response body with its entries exactly as signed. Large attachments thus appear
+     * as file references, not as inline data.
+     */
     Function<ObjectNode, Future<Void>> asSigned(RoutingContext context) {
         return body -> store.compute(() -> ReadApi.json(body)).compose(response -> response.send(context));
     }
@@ -58,14 +63,17 @@ record CardResponseWriter(StoreExecutor store, AttachmentFiles files) {
     }
 
     /**
-     * Returns whether a file is available. An unavailable file store must not hide the rest of the card, such as its
-     * allergies.
+     * Returns whether an attachment's file is available. A failure of the file store counts as false, so that the rest
+     * of the card, such as its allergies, is still sent.
      */
     private Future<Boolean> isAvailable(AttachmentField reference) {
         return files.has(reference.attachment().file()).otherwise(false);
     }
 
-    /** Flags a body that lacks data, because clients look at {@code flags} to learn that a card is incomplete. */
+    /**
+     * Adds the flag {@code attachment-missing} to the response if any attachment file is unavailable. Clients check
+     * {@code flags} to learn that a card is incomplete.
+     */
     private Future<Serialized> flagged(ObjectNode body, Serialized serialized, List<Boolean> available) {
         if (!available.contains(false)) {
             return Future.succeededFuture(serialized);

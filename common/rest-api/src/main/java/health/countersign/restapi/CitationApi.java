@@ -35,8 +35,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The endpoints at which other parties of a card request citations. Each citation is audited, with the caller's stated
- * reason, before it is returned.
+ * The endpoints at which other parties of a card request citations (selected fields of an entry, with proof that it was
+ * committed). Each citation is audited, with the caller's stated reason, before it is returned.
  */
 record CitationApi(
         LocalMember self,
@@ -45,7 +45,7 @@ record CitationApi(
         InstantSource clock,
         AccessAuditor auditor,
         CitedContentCache contents) {
-    /** The default reason for a request from an organization that writes claims. */
+    /** The reason that is written to the audit log if an organization that writes claims states none. */
     private static final String CLAIM = "claim";
 
     void mount(Router router) {
@@ -88,7 +88,8 @@ record CitationApi(
     }
 
     /**
-     * Responds with a citation. A miss is audited too, because it tells an authorized caller that no such care exists.
+     * Responds with a citation (proof of a committed entry). A request for a missing entry is audited too, because it
+     * tells an authorized caller that the entry does not exist.
      */
     private void respond(
             RoutingContext context, Caller caller, CardId card, String wanted, Function<Session, Citation> citing) {
@@ -114,7 +115,11 @@ record CitationApi(
                 .onFailure(context::fail);
     }
 
-    /** @param visit the visit for which the care is billed, by its name on the card; a claim may use the same name */
+    /**
+     * A citation (proof of a committed entry), and the visit for which it was requested.
+     *
+     * @param visit the billed visit, by its name on the card; a claim may use the same name
+     */
     private record CitationResult(Citation citation, Optional<String> visit) {
         private String what() {
             return "citation " + citation.change().hex()
@@ -122,7 +127,10 @@ record CitationApi(
         }
     }
 
-    /** Builds the citation. If the entry is not committed yet, it waits for as long as the caller requested. */
+    /**
+     * Builds a citation (proof of a committed entry). If the entry is not committed yet, it waits for as long as the
+     * caller requested.
+     */
     private Future<CitationResult> cite(CardId card, Function<Session, CitationResult> query, long until) {
         return waiters.awaitUntil(
                 card,

@@ -34,8 +34,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Handles {@code POST /v1/cards/{card}/emergency}. A clinician calls their own organization's service. Unless that
- * organization is a party of the card, it forwards the request to the same endpoint of a party.
+ * Handles {@code POST /v1/cards/{card}/emergency}, which requests emergency read access to a card. A clinician calls
+ * their own organization's service. Unless that organization is a party of the card, it forwards the request to the
+ * same endpoint of a party.
  */
 record EmergencyApi(
         LocalMember self,
@@ -82,7 +83,10 @@ record EmergencyApi(
         return reason;
     }
 
-    /** Returns the parties that may write Consents. A request from another service is never forwarded. */
+    /**
+     * Returns the card's parties that may write the Consent for emergency access. For a request from another service,
+     * this organization must be one of them, because such requests are not forwarded.
+     */
     private List<OrganizationId> writers(Session session, CardId card, boolean own) {
         Epoch epoch = self.epoch();
         List<OrganizationId> writers = new CardTable(session)
@@ -99,8 +103,7 @@ record EmergencyApi(
                     422,
                     "consent-not-enforced",
                     "Consents are not enforced",
-                    "Emergency access is unavailable: Consents are enforced only if every member has"
-                            + " read access to the consent section.");
+                    "Emergency access is unavailable, because this consortium does not enforce Consents." + " To enforce them, every member must have read access to the consent section.");
         }
         return writers;
     }
@@ -109,7 +112,7 @@ record EmergencyApi(
         return store.read(session -> new JoinedCards(session)
                         .patient(card)
                         .orElseThrow(() ->
-                                Problems.unavailable("This service does not have the Patient resource of this card.")))
+                                Problems.unavailable("This service does not have the Patient resource of this card," + " which it needs to grant emergency access. Try again later.")))
                 .map(patient -> emergency.submission(card, patient.id()))
                 .compose(submitter::enqueue)
                 .map(outboxRecord -> EmergencyAccess.response(card, outboxRecord.change(), emergency.until()));

@@ -23,7 +23,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The endpoints with which an organization seals epochs using its recovery key, which is never available to a service.
+ * The endpoints with which an operator seals the transaction that starts a new epoch. The seal is made with the
+ * organization's offline recovery key, which a service never has.
  */
 record EpochApi(LocalMember self, StoreExecutor store, AmendmentHandler amendments) {
 
@@ -74,8 +75,8 @@ record EpochApi(LocalMember self, StoreExecutor store, AmendmentHandler amendmen
                 .orElseThrow(() -> new ProblemException(
                         409,
                         "draft-outdated",
-                        "Unknown epoch draft",
-                        "No matching epoch draft is pending on this lane. Fetch the current drafts again."));
+                        "No such pending epoch transaction",
+                        "The signature is not for the epoch transaction that is currently pending on" + " this lane, if there is one. Fetch the pending epoch transactions again."));
     }
 
     private Seal verified(Session session, Seal seal) {
@@ -89,7 +90,6 @@ record EpochApi(LocalMember self, StoreExecutor store, AmendmentHandler amendmen
                         422,
                         "seal-invalid",
                         "Invalid seal",
-                        "The signature does not match the recovery key that is in effect for this"
-                                + " organization on the lane."));
+                        "The signature was not made with this organization's recovery key that is" + " currently valid on this lane."));
     }
 }

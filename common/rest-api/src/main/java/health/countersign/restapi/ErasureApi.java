@@ -36,7 +36,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The endpoints with which users propose an erasure, list undecided erasures, and respond to them. */
+/**
+ * The endpoints with which users request the erasure of patient data, list pending erasure requests, and approve or
+ * refuse them.
+ */
 record ErasureApi(
         LocalMember self,
         StoreExecutor store,
@@ -76,7 +79,7 @@ record ErasureApi(
         return new ApiResponse(first.status(), first.headers(), body.toBuffer());
     }
 
-    /** Returns the section for the header, where {@code identity} means the whole card. */
+    /** Reads the section to erase from the request. {@code identity} in the result means the whole card. */
     private static Section section(StrictObjectReader fields) {
         boolean whole = fields.has("wholeCard") && fields.bool("wholeCard");
         Section section = whole ? Section.IDENTITY : fields.value("section", Section::of);
@@ -130,7 +133,10 @@ record ErasureApi(
                 .onFailure(context::fail);
     }
 
-    /** Returns the retention date of a refusal, or empty for an approval. */
+    /**
+     * Parses the response to an erasure request. Returns the date until which the data must be retained for a refusal,
+     * or empty for an approval.
+     */
     private Optional<LocalDate> keepUntil(StrictObjectReader fields) {
         if (!fields.has("keepUntil")) {
             fields.constant("approve", true);

@@ -57,7 +57,8 @@ record Idempotency(StoreExecutor work, InstantSource clock) {
         String digest = digest(context);
         ResponseRecorder responseRecorder = (session, change, response) -> new IdempotencyKeyTable(session)
                 .put(key, new StoredResult(digest, change, encode(response)), any -> true, clock.millis());
-        // Look the key up on the writer, because a reader sees the latest requests only after a commit.
+        // Look the key up on the database's write connection, because read connections see recent requests only after a
+        // commit.
         return work.write(session -> new IdempotencyKeyTable(session)
                         .find(key)
                         .map(storedResult -> replay(session, storedResult, digest)))
@@ -69,8 +70,8 @@ record Idempotency(StoreExecutor work, InstantSource clock) {
     }
 
     /**
-     * Returns the stored response. A request whose proposal has not appeared in the event log is still in progress,
-     * regardless of where it started.
+     * Returns the stored response to a repeated request. Throws 409 (in progress) if the first request's proposal has
+     * not appeared in Kafka yet, whichever replica handled that request.
      */
     private static ApiResponse replay(Session session, StoredResult storedResult, String digest) {
         if (!storedResult.digest().equals(digest)) {

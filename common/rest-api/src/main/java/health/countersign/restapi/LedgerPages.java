@@ -14,7 +14,9 @@ import java.util.List;
 
 /** Fetches transactions from the organization's ledger node, up to the size limit of one response. */
 record LedgerPages(Ledger ledger) {
-    /** A page ends once the total length of its transactions exceeds this limit. */
+    /**
+     * The total length of transactions at which a response page ends. The last transactions on a page may exceed it.
+     */
     private static final long MAX_BYTES = 16_000_000;
     /** The number of transactions that are fetched concurrently. */
     private static final int CONCURRENCY = 8;

@@ -34,7 +34,7 @@ public record MemberApi(
     public record RemoteClients(
             RemoteAuditLogClient reads, RemoteEmergencyAccessClient emergencies, PatientQueryClient patientQueries) {}
 
-    /** Returns the OpenAPI document of all endpoints. */
+    /** Returns the OpenAPI document of all REST endpoints. */
     public static ObjectNode document() {
         return ApiDocument.load(MemberApi.class, "schemas.yaml", "reports.yaml", "consortium.yaml");
     }

@@ -10,11 +10,13 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.function.Supplier;
 
-/** Adds the {@link DuplicateWarning} to the response to {@code POST /v1/cards}. */
+/**
+ * Adds a {@link DuplicateWarning} to the response to {@code POST /v1/cards} if a similar Patient already has a card.
+ */
 record OpeningWarning(StoreExecutor store, Caller caller) {
     /**
-     * Looks for similar Patients if the submission opens a card, and then submits it. In this order, a failed lookup
-     * cannot hide an accepted change, and the new Patient cannot match itself.
+     * Submits a change, and warns if it creates a card for a Patient that resembles an existing one. The lookup runs
+     * first, so that its failure cannot hide an accepted change, and the new Patient cannot match itself.
      */
     Future<ApiResponse> around(Submission submission, Supplier<Future<ApiResponse>> submit) {
         if (submission.opens().isEmpty() || !DuplicateWarning.isVisibleTo(caller)) {

@@ -9,10 +9,16 @@ import java.util.regex.Pattern;
  * its parameters and its free-text purpose can name other people. Redacting on output also covers older entries.
  */
 final class PatientAuditView {
-    /** A query string, the first {@code name=value} pair, or the text of a trace, with everything after it. */
+    /**
+     * The part of an audit log description that may name other patients. It starts at a query string, the first {@code
+     * name=value} pair or the search text of a {@code trace} action, and runs to the end.
+     */
     private static final Pattern QUERY = Pattern.compile("(\\?| [^ ?=]*=|(?<=^trace) ).*", Pattern.DOTALL);
 
-    /** The actions that read a single card, so that their purpose is about this patient. */
+    /**
+     * The audited actions that concern a single card. Their free-text purpose is about that card's patient, so it need
+     * not be redacted.
+     */
     private static final Pattern SINGLE_CARD_ACTION = Pattern.compile(
             "(card|history|proposals?|reads|proof|lane|(no )?citation|emergency|erasure|withdrawal|refused"
                     + "|answer|patient query)( .*)?|fhir (history|\\$everything|\\w+/[\\w.-]+)");

@@ -27,15 +27,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Handles {@code POST /v1/patient-queries}. A clinician calls their own organization's service, which searches its read
- * model and queries the other members' services at the same route. A request from another service is never forwarded.
+ * Handles {@code POST /v1/patient-queries}, which finds a patient's cards in an emergency. A clinician calls their own
+ * organization's service. That service searches its own database and queries the other members at the same route. A
+ * request from another service is never forwarded.
  */
 final class PatientQueryApi {
     private static final Duration WINDOW = Duration.ofMinutes(10);
     private static final int MAX_QUERIES_PER_ORGANIZATION = 60;
     /**
-     * Lower than the organization's limit, so that one user cannot exhaust the organization's quota at the other
-     * members.
+     * The maximum number of queries per user in one time window. It is lower than the organization's limit, so that one
+     * user cannot exhaust the organization's quota at the other members.
      */
     private static final int MAX_QUERIES_PER_USER = 30;
 

@@ -35,7 +35,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The routes with which staff list the pairs of cards that may be one person, and decide about them. */
+/**
+ * The endpoints with which staff list pairs of cards that may belong to the same patient, and record whether they do.
+ */
 record PossibleDuplicatesApi(LocalMember self, StoreExecutor store, Submitter submitter, AccessAuditor auditor) {
     private record Listing(ObjectNode body, List<CardId> cards) {}
 

@@ -44,7 +44,10 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPages ledger, Acces
         router.get("/v1/cards/:card/lane").handler(this::lane);
     }
 
-    /** Returns, byte for byte, the consortium file that an auditor starts from. */
+    /**
+     * Returns the consortium file (the members and their public keys) byte for byte. An auditor needs it to verify
+     * signatures.
+     */
     private void consortium(RoutingContext context) {
         ApiResponse.json(
                         200, Buffer.buffer(CanonicalJson.bytes(self.consortium().tree())))
@@ -107,8 +110,8 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPages ledger, Acces
     }
 
     /**
-     * Renders a page of a lane. Every non-empty page links to a next one, which may be empty, because the lane may have
-     * advanced.
+     * Renders a page of a lane's ledger transactions. Every non-empty page links to a next one, because the lane may
+     * have grown since. That next page may be empty.
      */
     private static ApiResponse response(CardId card, List<Transaction> found) {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("card", card.value());

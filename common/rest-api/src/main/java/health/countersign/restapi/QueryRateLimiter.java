@@ -22,7 +22,10 @@ final class QueryRateLimiter {
         this.clock = clock;
     }
 
-    /** Counts a request and returns empty, or returns how long the client must wait. A refusal is not counted. */
+    /**
+     * Counts a request and returns empty if the client is within its limit. Otherwise it returns how long the client
+     * must wait, and does not count the request.
+     */
     synchronized Optional<Duration> acquire(String client) {
         Instant now = clock.instant();
         expiriesByClient.values().removeIf(expiries -> !expiries.getLast().isAfter(now));

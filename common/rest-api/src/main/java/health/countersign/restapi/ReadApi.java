@@ -103,7 +103,11 @@ record ReadApi(
                 .onFailure(context::fail);
     }
 
-    /** @param flags the reasons why the person may have cards that are not on the page */
+    /**
+     * A page of search results.
+     *
+     * @param flags warnings that the patient may have other cards that the search did not find
+     */
     private record Cards(List<CardId> page, ArrayNode flags) {}
 
     /**
@@ -163,8 +167,8 @@ record ReadApi(
     }
 
     /**
-     * Returns a card's access audit log. It first migrates legacy entries, because a replica of the first version may
-     * still write them to the read model.
+     * Returns a card's access audit log. It first moves over any entries from their old location in the read model,
+     * where a replica that runs the first release may still write them.
      */
     private void reads(RoutingContext context) {
         CardAccessPolicy reader = CardAccessPolicy.of(context, self.id());
@@ -218,7 +222,10 @@ record ReadApi(
                 .onFailure(context::fail);
     }
 
-    /** Returns the report once it is final, or its current state when the wait times out. */
+    /**
+     * Waits for a change to reach a final state and returns its status report. On timeout, it returns the report of the
+     * current state.
+     */
     private Future<Report> report(ChangeId change, long until) {
         return waiters.awaitUntil(
                         change,
@@ -230,7 +237,10 @@ record ReadApi(
                         report.filter(found -> self.isInvolved(found.header())).orElseThrow(Problems::notFound));
     }
 
-    /** Adds the known outages to a report whose wait timed out. */
+    /**
+     * Adds the names of the currently unavailable components to a status report. It explains to the caller why the wait
+     * for the change timed out.
+     */
     private Future<Report> withOutages(Report report) {
         return waiters.outages().map(outages -> {
             if (!outages.isEmpty()) {

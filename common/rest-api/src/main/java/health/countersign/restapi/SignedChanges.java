@@ -17,12 +17,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A submitted change, and the changes that extend it to linked cards.
+ * The response to a submitted change, and any matching changes for the same patient's linked cards.
  *
- * @param linked signed and stored, but not sent yet
+ * @param linked the changes for the linked cards; they are signed and stored, but not sent yet
  */
 record SignedChanges(ApiResponse response, List<OutboxRecord> linked) {
-    /** Signs the handovers of the linked cards if the change is a handover, and reports the cards that are left out. */
+    /**
+     * If a change replaces a card's parties, signs matching changes for the same patient's linked cards. The response
+     * warns of each linked card that could not be included.
+     */
     static SignedChanges withLinkedCards(
             LocalMember self, Session session, Submitter submitter, Submission submission, OutboxRecord signed) {
         ApiResponse accepted = SubmitApi.accepted(signed);
@@ -47,7 +50,7 @@ record SignedChanges(ApiResponse response, List<OutboxRecord> linked) {
     }
 
     private static JsonObject notHandedOver(CardId card, ProblemException refusal) {
-        String message = "The linked card %s was not handed over: %s"
+        String message = "The parties of the linked card %s were not changed: %s"
                 .formatted(card, refusal.problem().detail());
         return JsonObject.of("code", "linked-card-not-handed-over", "message", message);
     }

@@ -29,8 +29,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /**
- * The endpoints for changes: {@code POST /v1/cards} opens a card, {@code POST /v1/cards/{card}/changes} changes one,
- * {@code POST /v1/cards/{card}/parties} hands one over.
+ * The endpoints for submitting changes: {@code POST /v1/cards} creates a card, {@code POST /v1/cards/{card}/changes}
+ * writes entries to it, and {@code POST /v1/cards/{card}/parties} replaces its parties.
  */
 record SubmitApi(
         LocalMember self,
@@ -91,8 +91,8 @@ record SubmitApi(
     }
 
     /**
-     * Signs and submits a change. The handovers of linked cards are signed in the same transaction, so a crash cannot
-     * separate them.
+     * Signs and submits a change. If it replaces a card's parties, the matching changes for linked cards are signed in
+     * the same database transaction, so a crash cannot separate them.
      */
     private Future<ApiResponse> sign(
             ChangeRequest request,
@@ -112,7 +112,7 @@ record SubmitApi(
                 .map(outboxRecord -> signed.get().response());
     }
 
-    /** A submission, and whether it is resubmitted until it is decided. */
+    /** A submission, and whether it is resubmitted automatically until it is approved or rejected. */
     private record ChangeRequest(Submission submission, boolean repeat) {
         void registerResubmission(Session session, OutboxRecord outboxRecord) {
             if (repeat) {

@@ -15,8 +15,8 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /**
- * Handles {@code GET /v1/trace/{anything}}, which reports what happened to a message. The response contains patient
- * data, so it is audited as a read.
+ * Handles {@code GET /v1/trace/{anything}}, which finds submitted changes by any identifier and reports their status.
+ * The response contains patient data, so it is audited as a read.
  */
 record TraceApi(LocalMember self, StoreExecutor store, ChangeTracer tracer, AccessAuditor auditor) {
     private static final String PATH = "/v1/trace/:anything";
@@ -50,8 +50,8 @@ record TraceApi(LocalMember self, StoreExecutor store, ChangeTracer tracer, Acce
     }
 
     /**
-     * Returns the audit description. A trace without results includes its search string, which is the only record of
-     * what was searched for.
+     * Returns the audit log description of a lookup. If nothing was found, it includes the search string, because
+     * nothing else records what was searched for.
      */
     private static String auditDescription(String text, ChangeTracer.TraceResult traceResult) {
         return traceResult.cards().isEmpty() ? "trace " + text : "trace";

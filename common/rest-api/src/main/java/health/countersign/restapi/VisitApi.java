@@ -26,8 +26,8 @@ import java.util.Optional;
 
 /**
  * Handles {@code GET /v1/cards/{card}/visits}, which finds the visit that a bill refers to. A service that cannot read
- * medical data forwards its own callers' requests to services that can. Every request is audited like a citation,
- * regardless of its result.
+ * medical data forwards its own callers' requests to services that can. Every request is recorded in the access audit
+ * log, regardless of its result.
  */
 record VisitApi(LocalMember self, StoreExecutor store, ClaimCitations citations, AccessAuditor auditor) {
     void mount(Router router) {

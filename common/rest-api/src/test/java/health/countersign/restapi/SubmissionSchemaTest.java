@@ -32,7 +32,10 @@ class SubmissionSchemaTest {
              "citations": [{"change": "%1$s", "leaves": 7, "opened": [
                {"entry": 0, "field": "type", "random": "%2$s", "value": "UGF0aWVudA", "path": ["%1$s"]}]}]}
             """.formatted(VERSION, "A".repeat(43));
-    /** Valid as both base64 and a version. No schema can detect that it does not encode a resource. */
+    /**
+     * A JSON string that is valid both as base64 and as a version id. It does not encode a resource, which no schema
+     * can detect.
+     */
     private static final String BASE64 = "\"%s\"".formatted(VERSION);
 
     private static final List<String> PROBES = List.of(
@@ -92,8 +95,8 @@ class SubmissionSchemaTest {
     }
 
     /**
-     * Returns the status that the service would respond with. 422 means that the body was parsed, so either verdict of
-     * the schema is acceptable.
+     * Returns the HTTP status with which the service would respond to a body. With 422, the body was parsed but
+     * rejected for its meaning, so the schema may accept or reject it.
      */
     private static int status(JsonNode body, Consumer<SubmissionReader> read) {
         try {

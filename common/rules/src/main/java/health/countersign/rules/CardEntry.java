@@ -24,7 +24,10 @@ public record CardEntry(String type, String id, JsonNode resource, Section secti
         return type + "/" + id;
     }
 
-    /** Returns whether a correction has withdrawn this entry. It remains in the history but no longer applies. */
+    /**
+     * Returns whether this resource has the status {@code entered-in-error} or {@code cancelled}. Such a resource
+     * remains in the history but no longer applies.
+     */
     public boolean isWithdrawn() {
         String status = text(resource, "status");
         return "entered-in-error".equals(status) || "cancelled".equals(status);

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One organization's view of a card while it reviews a change. It holds the current entries of the sections that the
- * organization can read, whether committed or proposed before that change. If several versions of an entry are pending,
- * it shows the one that the change builds on, or else the latest.
+ * One organization's view of a card while it reviews a change. It holds the current resources of the sections that the
+ * organization can read. These include resources from pending changes that were proposed earlier. If several versions
+ * of a resource are pending, the view shows the one that the reviewed change builds on, or else the latest.
  */
 public interface CardState {
     /** Returns whether this organization can read the section. If not, this view has none of its entries. */
@@ -20,8 +20,8 @@ public interface CardState {
     Optional<CardEntry> find(FhirReference reference);
 
     /**
-     * Resolves a reference only among the entries that the reviewed change builds on: committed ones, and those of the
-     * changes that it requires. Other proposals may have been rejected without this organization knowing yet.
+     * Resolves a reference, but only to a committed resource or to one from a change that the reviewed change depends
+     * on. Other pending changes are ignored, because they may already have been rejected.
      */
     Optional<CardEntry> findInBase(FhirReference reference);
 
@@ -29,8 +29,8 @@ public interface CardState {
     Stream<CardEntry> entries(String type);
 
     /**
-     * Returns whether this organization can read every section, in which case an entry that is not found does not
-     * exist.
+     * Returns whether this organization can read every section. Only then does a failed lookup prove that a resource is
+     * not on the card.
      */
     default boolean canReadAll() {
         return Stream.of(Section.values()).allMatch(this::canRead);

@@ -14,11 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A change as its reviewers see it: decrypted, checked against its header, and with verified citations.
+ * A decrypted change as input to the review rules. Its content has been checked against its signed header.
  *
- * @param touches each name that the header touches ({@code Observation/123}, {@code paid|Claim/9}) mapped to its base,
- *     which is empty for a new name. The caller has checked that these correspond exactly to the header's keys.
- * @param citations only the citations that were verified against the ledger
+ * @param touches maps each touched name ({@code Observation/123}, {@code paid|Claim/9}) to the earlier change that the
+ *     author saw as its current version, or to empty for a new name. The caller has checked that the names match the
+ *     header's touches exactly.
+ * @param citations fields of other resources that the author disclosed with proofs; only those verified against the
+ *     ledger are included
  */
 public record ProposedChange(
         CardId card,
@@ -35,7 +37,10 @@ public record ProposedChange(
         citations = List.copyOf(citations);
     }
 
-    /** Returns the citation of the entry that a reference within the card points to. */
+    /**
+     * Returns the citation (disclosed fields, with proof that they were committed) of the resource that a reference
+     * points to, or empty if this change has none.
+     */
     public Optional<CitedEntry> findCitation(FhirReference reference) {
         return citations.stream()
                 .filter(cited -> reference.refersTo(cited.type(), cited.id()))
@@ -50,7 +55,10 @@ public record ProposedChange(
                 .or(() -> card.find(reference));
     }
 
-    /** Returns the other entries of the same type that are not withdrawn, as they will be after this change. */
+    /**
+     * Returns the card's other resources of the same type, as they will be after this change. Canceled resources and
+     * those entered in error are excluded.
+     */
     public Stream<CardEntry> activeSiblings(CardEntry entry, CardState card) {
         Set<String> replaced = entries.stream().map(CardEntry::name).collect(Collectors.toSet());
         return Stream.concat(
@@ -59,14 +67,17 @@ public record ProposedChange(
                 .filter(other -> !other.name().equals(entry.name()) && !other.isWithdrawn());
     }
 
-    /** Returns the base that the author declared for a touched name, or empty if the name is new or not touched. */
+    /**
+     * Returns the earlier change that the author saw as the current version of a touched name, such as {@code
+     * Observation/123}. Returns empty if the name is new or not touched.
+     */
     public Optional<ChangeId> base(String name) {
         return touches.getOrDefault(name, Optional.empty());
     }
 
     /**
-     * Returns the resource type of a reference's target, taken from the reference itself, a citation or an entry of
-     * this change.
+     * Returns the resource type of a reference's target. Looks in the reference itself, then in this change's citations
+     * (proven excerpts of other resources), then in its own resources.
      */
     public Optional<String> typeOf(FhirReference reference) {
         return reference

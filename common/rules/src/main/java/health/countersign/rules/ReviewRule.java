@@ -5,15 +5,24 @@ import health.countersign.fhir.value.SafeJsonPointers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A pure check of a proposed change. The same change and card always produce the same findings. */
+/**
+ * A check that an organization runs on a proposed change before approving it. A rule has no side effects, and the same
+ * change and card always produce the same result.
+ */
 public interface ReviewRule {
     /** Returns the rule's public code, which is transmitted unencrypted; see {@link Finding#code()}. */
     String code();
 
-    /** Returns a human-readable explanation of this rule's findings. It is never transmitted with them. */
+    /**
+     * Returns a human-readable description of the defect that this rule detects. Only the rule's code is sent to other
+     * organizations, never this text.
+     */
     String sentence();
 
-    /** Returns the findings in the order of the change's entries. The stream is empty if the change passes. */
+    /**
+     * Returns the defects that this rule finds, in the order of the change's resources. The stream is empty if the
+     * change passes.
+     */
     Stream<Finding> check(ProposedChange change, CardState card);
 
     /** Creates a rule that checks each entry of the change separately. */
@@ -28,13 +37,17 @@ public interface ReviewRule {
     }
 
     /**
-     * Creates a finding. The pointer is cut off at a field name that a finding cannot hold, such as a malicious one.
+     * Creates a finding (a reported defect). Findings are sent unencrypted, so the JSON pointer is cut off before any
+     * field name that does not look like a FHIR name.
      */
     private static Finding finding(String code, String pointer) {
         return new Finding(code, SafeJsonPointers.safePrefix(pointer));
     }
 
-    /** A check of one entry. It returns JSON pointers into the resource, or {@code ""} for the whole entry. */
+    /**
+     * A check of one resource in a change. It returns a JSON pointer to each defect in the resource, or {@code ""} if
+     * the defect concerns the whole resource.
+     */
     @FunctionalInterface
     interface EntryCheck {
         Stream<String> pointers(CardEntry entry, ProposedChange change, CardState card);

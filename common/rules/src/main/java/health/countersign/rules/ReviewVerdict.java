@@ -3,9 +3,17 @@ package health.countersign.rules;
 import health.countersign.domain.Finding;
 import java.util.List;
 
-/** The result of applying an organization's rules to a change. The change is approved unless there is a refusal. */
+/**
+ * The result of applying an organization's review rules to a change.
+ *
+ * @param refusals the defects that block the change; it is approved only if there are none
+ * @param remarks the defects that are reported but do not block the change
+ */
 public record ReviewVerdict(List<Finding> refusals, List<Finding> remarks) {
-    /** More findings per rule would not help the author and would not fit into an approval or refusal. */
+    /**
+     * The maximum number of defects that one rule reports for a change. More would not help the author, and would not
+     * fit into the reviewer's signed response.
+     */
     static final int MAX_PER_RULE = 8;
 
     public ReviewVerdict {

@@ -28,8 +28,8 @@ public final class RuleSet {
     }
 
     /**
-     * Evaluates all rules, so that the author can fix every finding at once. If a structural rule fails, the other
-     * rules are skipped.
+     * Runs all review rules on a change, so that the author can fix every defect at once. If the change is structurally
+     * invalid, such as by having an unsupported resource type, the remaining rules are skipped.
      *
      * @throws RuleFailedException if a rule throws
      */
@@ -55,7 +55,7 @@ public final class RuleSet {
         }
     }
 
-    /** Returns the public catalog, which maps each code to its explanation in evaluation order. */
+    /** Returns a map from each rule's code to its explanation, in evaluation order. */
     public Map<String, String> catalog() {
         Map<String, String> catalog = new LinkedHashMap<>();
         STRUCTURAL_RULES.forEach(rule -> catalog.put(rule.code(), rule.sentence()));
@@ -72,7 +72,7 @@ public final class RuleSet {
                 .orElse(Severity.REFUSE);
     }
 
-    /** A rule and the severity of its findings. */
+    /** A review rule and its severity, which decides whether a violation blocks the change or is only reported. */
     public record RatedRule(ReviewRule rule, Severity severity) {
         public static RatedRule refuse(ReviewRule rule) {
             return new RatedRule(rule, Severity.REFUSE);

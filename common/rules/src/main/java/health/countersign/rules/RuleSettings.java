@@ -17,9 +17,9 @@ import java.util.TreeMap;
  * An organization's configuration of its review rules.
  *
  * @param cents the tolerance for monetary totals, in the currency's main unit
- * @param encounterSlack how far outside its encounter an entry may begin without causing a remark
- * @param within per FHIR type, how far outside its encounter an entry may begin before it counts as far outside;
- *     overrides the section table
+ * @param encounterSlack how long before or after its encounter a resource may begin without being reported
+ * @param within by FHIR type, how long before or after its encounter a resource may begin until it is reported as far
+ *     outside; overrides the defaults in {@code SectionTable}
  * @param severities severities by rule code, which override the rule set's defaults
  */
 public record RuleSettings(
@@ -33,7 +33,7 @@ public record RuleSettings(
         within = Map.copyOf(within);
         severities = Map.copyOf(severities);
         if (cents.signum() < 0 || encounterSlack.isNegative()) {
-            throw new IllegalArgumentException("'cents' and 'encounter-slack' must not be negative");
+            throw new IllegalArgumentException("the rule settings 'cents' and 'encounter-slack' must not be negative");
         }
     }
 
@@ -58,12 +58,15 @@ public record RuleSettings(
             }
         }
         if (!problems.isEmpty()) {
-            throw new IllegalArgumentException("invalid rule settings: " + String.join(", ", problems));
+            throw new IllegalArgumentException("these review rule settings have an unknown name or an invalid value: " + String.join(", ", problems));
         }
         return settings;
     }
 
-    /** Returns how far outside its encounter an entry of this type may begin, or empty if this is not checked. */
+    /**
+     * Returns how long before or after its encounter a resource of this type may begin, or empty if this is not
+     * checked.
+     */
     public Optional<Duration> within(String type) {
         Optional<Duration> set = Optional.ofNullable(within.get(type));
         return set.or(() -> SectionTable.r4().row(type).within());
@@ -85,7 +88,7 @@ public record RuleSettings(
                 .sorted()
                 .toList();
         if (!unknown.isEmpty()) {
-            throw new IllegalArgumentException("unknown rule codes: " + String.join(", ", unknown));
+            throw new IllegalArgumentException("severities are configured for review rules that do not exist: " + String.join(", ", unknown));
         }
     }
 

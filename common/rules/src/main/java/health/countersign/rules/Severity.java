@@ -1,9 +1,9 @@
 package health.countersign.rules;
 
-/** The effect of a rule's finding on the organization's response. */
+/** Whether a defect that a review rule finds makes the organization refuse the change. */
 public enum Severity {
-    /** The organization refuses the change and gives the finding as a reason. */
+    /** The organization refuses the change and gives the defect as the reason. */
     REFUSE,
-    /** The organization approves the change and attaches the finding as a remark. */
+    /** The organization approves the change and attaches the defect as a non-blocking remark. */
     REMARK
 }

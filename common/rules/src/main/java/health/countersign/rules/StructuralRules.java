@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The structural checks that a change must pass before any other rule applies. They always run first, and their
- * findings always cause a refusal.
+ * The structural checks that a change must pass before any other review rule runs. A change that fails one of them is
+ * always refused.
  */
 final class StructuralRules {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9.-]{1,64}");

@@ -124,7 +124,9 @@ final class BillExamples {
                                 coverage(answer).putObject("beneficiary").put("reference", UNKNOWN_ID))));
     }
 
-    /** Returns a claim that replaces the fixture's claim and references it as its prior. */
+    /**
+     * Returns a corrected copy of the sample claim, which references the original with the relationship {@code prior}.
+     */
     static ObjectNode correctedClaim() {
         ObjectNode claim = SyntheaPatientFixture.claim();
         ObjectNode related = claim.withArray("related").addObject();

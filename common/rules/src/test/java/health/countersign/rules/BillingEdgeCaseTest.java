@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Covers cases beyond the per-rule examples: legitimate changes that resemble an attack, and reviewers that cannot read
- * every section.
+ * Tests billing cases that the per-rule examples do not cover: legitimate changes that look like fraud, and reviewers
+ * that cannot read every section.
  */
 class BillingEdgeCaseTest {
     private static final RuleSettings SETTINGS = RuleSettings.defaults();

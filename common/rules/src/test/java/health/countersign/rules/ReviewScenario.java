@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Builds a test change of one entry for the Synthea patient's card, which already holds all other entries. Tests then
- * modify the change or the card.
+ * Builds a test change that adds one resource to the card of the sample Synthea patient. The card already holds the
+ * patient's other resources. Tests then modify the change or the card.
  */
 final class ReviewScenario {
     private final ObjectNode resource;
@@ -97,7 +97,7 @@ final class ReviewScenario {
         return this;
     }
 
-    /** Puts an entry on the card as the version created by a later change. */
+    /** Puts a resource on the card with a newer version id, as if a later change had corrected it. */
     ReviewScenario correctedOnCard(ObjectNode other) {
         CardEntry entry = InMemoryCardState.entry(other);
         card.put(InMemoryCardState.withVersion(
@@ -162,7 +162,10 @@ final class ReviewScenario {
                 InMemoryCardState.CARD, section, new OrganizationId("author"), "test", entries, touches, cited);
     }
 
-    /** Returns all citations that the claim needs, built from the Synthea patient's entries. */
+    /**
+     * Returns a citation (proven excerpt) for each clinical resource that the claim references, built from the sample
+     * patient's resources.
+     */
     private List<CitedEntry> everyCitation() {
         return CareCitations.requiredBy(resource)
                 .flatMap(found -> SyntheaPatientFixture.resources().stream()

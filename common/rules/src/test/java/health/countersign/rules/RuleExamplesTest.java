@@ -36,7 +36,10 @@ class RuleExamplesTest {
         }
     }
 
-    /** Creates an example whose invalid variant differs in one value. */
+    /**
+     * Creates a test example for a rule from a valid scenario. The invalid variant has the given value at the JSON
+     * pointer.
+     */
     static Example withBadValue(String code, Supplier<ReviewScenario> valid, String pointer, Object value) {
         return new Example(code, valid, scenario -> scenario.set(pointer, value));
     }
@@ -166,7 +169,7 @@ class RuleExamplesTest {
         return ReviewScenario.of(SyntheaPatientFixture.first("Patient", patient -> true));
     }
 
-    /** A correction of a condition that names the version on the card. */
+    /** Returns a scenario that updates a Condition and correctly names the version that it replaces. */
     private static ReviewScenario correction() {
         ObjectNode condition = SyntheaPatientFixture.first("Condition", any -> true);
         ReviewScenario scenario = ReviewScenario.of(condition).onCard(condition.deepCopy());

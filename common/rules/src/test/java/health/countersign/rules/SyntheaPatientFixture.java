@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Two unmodified encounters of the last bundled Synthea patient, with their clinical findings, claims and explanations
- * of benefit.
+ * Test data from one bundled Synthea patient: two unmodified encounters with their clinical resources, claims and
+ * explanations of benefit.
  */
 final class SyntheaPatientFixture {
     private static final JsonNode BUNDLE = InMemoryCardState.bundle(SyntheaPatientFixture.class, "patient.json");
@@ -35,7 +35,7 @@ final class SyntheaPatientFixture {
                 .orElseThrow();
     }
 
-    /** Returns the claim for the larger encounter, which has procedures and a vaccination. */
+    /** Returns the sample claim that bills procedures and a vaccination. */
     static ObjectNode claim() {
         return first("Claim", claim -> claim.has("procedure"));
     }
@@ -52,7 +52,8 @@ final class SyntheaPatientFixture {
     }
 
     /**
-     * Returns a notice that the claim was paid in full. It is derived from the claim, because Synthea generates none.
+     * Returns a PaymentNotice that pays the sample claim in full. It is built here, because Synthea generates no
+     * payments.
      */
     static ObjectNode payment() {
         JsonNode claim = claim();

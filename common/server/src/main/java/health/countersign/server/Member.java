@@ -277,7 +277,7 @@ public final class Member {
         return dependencies.outbound().map(settings -> new OutboundContext(settings, endpoints, dependencies.clock()));
     }
 
-    /** Returns the readiness of the read model to serve requests. */
+    /** Returns the tracker that reports whether the local database has caught up enough to serve requests. */
     public ReadModelReadiness readiness() {
         return readiness;
     }
@@ -311,11 +311,11 @@ public final class Member {
         }
         return self.keys(self.epoch()).isPresent()
                 ? Optional.empty()
-                : Optional.of("consortium version %d does not list %s, or lists keys that this service does not have"
+                : Optional.of(("version %d of the consortium document does not list the organization %s, or lists" + " keys for it that this service does not have")
                         .formatted(self.epoch().version(), self.id()));
     }
 
-    /** Resumes undecided work when a lane enters a new epoch. */
+    /** Resumes work on pending proposals and batches when a lane enters a new epoch. */
     private final class EpochChangeListener implements EpochListener {
         @Override
         public void onEntering(Session session, int lane) {

@@ -50,7 +50,7 @@ public record MemberSettings(
         RuleSettings.of(rules);
     }
 
-    /** Returns the parsed rule settings. */
+    /** Returns the parsed thresholds and severities of the review rules. */
     public RuleSettings ruleSettings() {
         return RuleSettings.of(rules);
     }
@@ -73,7 +73,7 @@ public record MemberSettings(
             streams = List.copyOf(streams);
             if (apis.isEmpty() || apis.size() != streams.size()) {
                 throw new IllegalArgumentException(
-                        "must have the same number of 'apis' and 'streams', and at least one of each");
+                        "must list one URL per ledger node in both 'apis' and 'streams', and at least one node");
             }
         }
 

@@ -29,13 +29,13 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Wires one organization's service from its settings and its rules. */
+/** Builds and runs one organization's service from its settings and its review rules. */
 public final class MemberVerticle extends VerticleBase {
     private static final String STORE = "store";
     private static final String VIEW = "view";
     /**
-     * The time allowed for stopping the member's work. Shutdown has 30 s in total; without a broker, pending requests
-     * use most of it, and closing the log needs some too.
+     * The time allowed for stopping the background work. Shutdown has 30 s in total. If Kafka is unavailable, pending
+     * requests use most of that, and closing the Kafka clients needs some too.
      */
     private static final long STOP_TIMEOUT_SECONDS = 5;
     /** How long startup waits for the brokers if the service can start without them. */
@@ -52,7 +52,7 @@ public final class MemberVerticle extends VerticleBase {
     private EventLog log;
     private BigchainDbLedger ledger;
     private Member member;
-    /** Volatile because other threads check whether the server is listening. */
+    /** The HTTP server; null until it is listening. It is volatile because other threads check that. */
     private volatile HttpServer server;
 
     public MemberVerticle(MemberSettings settings, ServiceContext platform, RuleSet rules) {
@@ -73,7 +73,10 @@ public final class MemberVerticle extends VerticleBase {
                 .compose(v -> member.start());
     }
 
-    /** Creates the topics. A service whose read model is already filled starts even if no broker responds. */
+    /**
+     * Creates the Kafka topics. A service whose database has completed its initial sync starts even if no broker
+     * responds.
+     */
     private Future<Void> createTopics(int lanes) {
         Future<Void> created = Topics.create(vertx, settings.kafka(), lanes);
         return vertx.executeBlocking(() -> database.read(session -> new InitialSyncState(session).isComplete()))
@@ -87,7 +90,7 @@ public final class MemberVerticle extends VerticleBase {
         if (failure instanceof IllegalStateException) {
             return Future.failedFuture(failure);
         }
-        LOG.atWarn().log("Kafka is unavailable; starting with the existing data in the read model");
+        LOG.atWarn().log("Kafka is unavailable; starting with the possibly stale data in the local database");
         created.onFailure(v -> vertx.setTimer(RETRY_MILLIS, timer -> createTopics(lanes)));
         return Future.succeededFuture();
     }
@@ -145,7 +148,7 @@ public final class MemberVerticle extends VerticleBase {
                         VIEW,
                         "The service is still loading changes from other organizations.",
                         () -> member.readiness().state() == ReadModelReadiness.State.FILLING
-                                ? Future.failedFuture("the read model has not caught up yet")
+                                ? Future.failedFuture("the local database has not caught up with Kafka and the ledger yet")
                                 : Future.succeededFuture());
         ledger = new BigchainDbLedger(vertx, settings.ledger().nodes());
         String first = self.consortium().lanes().get(0);
@@ -215,7 +218,7 @@ public final class MemberVerticle extends VerticleBase {
         return null;
     }
 
-    /** Stops the member with a timeout. Work that has not finished by then is redone later. */
+    /** Stops the organization's background work, with a timeout. Work that has not finished by then is redone later. */
     private static Future<Void> stopMember(Member member) {
         return member.stop().timeout(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the record page in a real browser after the consortium's first amendment. The clinic is initially not a party
- * of any card.
+ * Tests the patient record page in a real browser, with the features that the consortium's first amendment enables,
+ * such as consents. The clinic is initially not a party of any card.
  */
 @LongRunning
 class AmendedPageIT extends MemberApiTestBase {
@@ -88,7 +88,8 @@ class AmendedPageIT extends MemberApiTestBase {
             page.getByText("End this consent").click();
             agree(page, "Yes, end it");
             assertThat(page.locator("main")).containsText("No consent is in force.");
-            assertThat(page.locator("h3").last()).hasText("Clinic"); // The clinic's earlier reads are still fetched.
+            // The page still lists the clinic's earlier reads after its consent has ended.
+            assertThat(page.locator("h3").last()).hasText("Clinic");
             commit(changes(card), change(observation("private", "consenting")));
             awaitFlag(CLINIC, card, "no-longer-reader");
             clinic.reload();
@@ -151,7 +152,7 @@ class AmendedPageIT extends MemberApiTestBase {
         awaitFlag(OWN, card, erasure);
     }
 
-    /** Opens a card with a Patient and an Observation. */
+    /** Creates a card with a Patient and an Observation. */
     private static String openCard(String patient) throws Exception {
         JsonObject opening = change(patient(patient)).put("parties", JsonArray.of(PARTIES.toArray()));
         String card = commit("/v1/cards", opening).getString("card");

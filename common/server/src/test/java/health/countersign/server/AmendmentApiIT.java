@@ -25,7 +25,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the amendment endpoints against a single service in an otherwise idle consortium. */
+/**
+ * Tests the endpoints for amendments (new versions of the consortium document) against a single service in an otherwise
+ * idle consortium.
+ */
 class AmendmentApiIT {
     private static final String OWN = "hospital-a";
     private static final String AMENDMENTS = "/v1/consortium/amendments";

@@ -32,7 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests documents that are too large for the event log. The author starts first, so that the others know its endpoint.
+ * Tests attachments that are too large for Kafka. The author's service starts first, so that the other services know
+ * its address.
  */
 class AttachmentsIT extends MemberApiTestBase {
     private static final String OWN = "hospital-a";
@@ -40,7 +41,7 @@ class AttachmentsIT extends MemberApiTestBase {
     private static final String FIRST_RESOURCE = "/sections/medical/entries/0/resource";
     private static final String JSON = "application/fhir+json";
 
-    /** Only a UUID is the same id at every organization. */
+    /** The id of the large test document. It is a UUID, because only a UUID is the same id at every organization. */
     private static final String LARGE = UUID.randomUUID().toString();
 
     private static final String SCANNED = UUID.randomUUID().toString();
@@ -253,7 +254,8 @@ class AttachmentsIT extends MemberApiTestBase {
                 .sendJsonObject(document("waiting", JsonObject.of("url", binary))));
 
         String change = accepted.getHeader("content-location").replaceFirst(".*/", "");
-        // Proposals of a card are reviewed in their order.
+        // A card's proposals are reviewed in order. Once this later write is committed, the reviewer has thus tried the
+        // document too.
         assertThat(write("Observation", observation("later", "waiting")).statusCode())
                 .isEqualTo(201);
         assertThat(section(OWN, card, "medical").encode()).contains("canary").doesNotContain("DocumentReference");

@@ -68,7 +68,10 @@ class CitationIT extends MemberApiTestBase {
                 .isEqualTo("no citation of Observation/unknown");
     }
 
-    /** Clients of released versions do not send the encounter parameter. */
+    /**
+     * The audit log names the billed Encounter if the request has the {@code encounter} parameter. Clients from earlier
+     * releases do not send it.
+     */
     @Test
     void auditsBilledEncounter() throws Exception {
         commit("hospital-a", card, encounter(patient));

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A billing office bills a visit and lets its service fetch the citations. */
+/**
+ * Tests a billing office that bills a visit. Its service fetches the citations (proofs that the billed entries were
+ * committed).
+ */
 class ClaimCitationsIT extends MemberApiTestBase {
     private String card;
     private String visit;

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the features of an amended consortium: transactions across sections, consents, emergency access and erasures.
+ * Tests the features that the consortium's first amendment enables: transactions across sections, consents, emergency
+ * access and erasures.
  */
 class ConsentAndErasureIT extends MemberApiTestBase {
 
@@ -179,7 +180,7 @@ class ConsentAndErasureIT extends MemberApiTestBase {
         expect(201, post(OWN, "/fhir/Observation?registration=new", result));
     }
 
-    /** Proposes an erasure at the own hospital and sends the given response from the other hospital. */
+    /** Requests an erasure at the card's own hospital, and sends the given approval or refusal from hospital-b. */
     private static String erasure(String card, JsonObject answer) throws Exception {
         String change = post(OWN, "/v1/cards/" + card + "/erasures", JsonObject.of("section", "medical"))
                 .bodyAsJsonObject()
@@ -189,7 +190,7 @@ class ConsentAndErasureIT extends MemberApiTestBase {
         return change;
     }
 
-    /** Opens a card with restricted parties and one Observation. */
+    /** Creates a card with one Observation. Only some of the members are its parties. */
     private static String restrictedCard(String patient) throws Exception {
         return restrictedCard(patient(patient));
     }

@@ -20,7 +20,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A billing office corrects its claims, bills late, and sends to several insurers, as billing programs do. */
+/**
+ * Tests a billing office that corrects its claims, bills late, and sends to several insurers, as billing programs do.
+ */
 class CorrectedClaimIT extends MemberApiTestBase {
     private static final String OFFICE = "billing-office";
 
@@ -115,7 +117,7 @@ class CorrectedClaimIT extends MemberApiTestBase {
                 .toList();
     }
 
-    /** Sends claims and retries until the ledger has confirmed the care that they bill. */
+    /** Sends claims, and retries until the clinical entries that they bill are committed on the ledger. */
     private static List<String> bill(List<JsonObject> claims) {
         return until(
                 () -> send(OFFICE, claims),
@@ -132,7 +134,7 @@ class CorrectedClaimIT extends MemberApiTestBase {
                 }));
     }
 
-    /** Rewrites references to the ids by which every organization knows the resources sent earlier. */
+    /** Rewrites the references in resources to consortium-wide ids, using the given map from old to new references. */
     private static List<JsonObject> rewriteReferences(List<JsonObject> resources, Map<String, String> names) {
         return resources.stream()
                 .map(resource -> {

@@ -79,8 +79,8 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A complete consortium in this JVM: a real broker, a ledger node with the real rules, a validator, and five members
- * that serve HTTP.
+ * A complete consortium in this JVM: a real Kafka broker, a ledger node that enforces the real transaction rules, a
+ * validator, and five members that serve HTTP.
  */
 final class EmbeddedConsortium {
     private static final String ISSUER = "https://localhost/issuer";

@@ -192,7 +192,7 @@ class FhirIT extends MemberApiTestBase {
                         "fhir search Patient?identifier=stranger",
                         "fhir Patient/stranger",
                         "search identifier=stranger")
-                .doesNotContain("fhir Patient"); // A caller that only writes has read nothing.
+                .doesNotContain("fhir Patient"); // Creating the Patient must not be audited as a read.
     }
 
     @Test

@@ -12,7 +12,7 @@ import io.vertx.ext.web.client.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Two hospitals register the same person concurrently over HTTP. */
+/** Tests two hospitals that register the same patient concurrently over HTTP. */
 class JoinedCardsIT extends MemberApiTestBase {
     private static final List<String> HOSPITALS = List.of("hospital-a", "hospital-b");
 

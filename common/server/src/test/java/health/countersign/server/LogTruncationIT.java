@@ -17,13 +17,16 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The broker restarts with an older state of its files, as after a power failure. */
+/** Tests a Kafka broker that restarts with an older state of its files, as after a power failure. */
 @LongRunning
 class LogTruncationIT extends MemberApiTestBase {
     private static final int CARDS = 10;
     private static final int CHANGES_PER_CARD = 3;
 
-    /** The first change of each card carries the keys of its section. */
+    /**
+     * Changes that the broker acknowledged and then lost must still be committed. This includes each card's first
+     * change, which carries the encryption keys of its section.
+     */
     @ParameterizedTest(name = "everybody else is stopped, too: {0}")
     @ValueSource(booleans = {false, true})
     void commitsAcknowledgedChangesThatBrokerLost(boolean allStop) throws Exception {
@@ -61,7 +64,8 @@ class LogTruncationIT extends MemberApiTestBase {
         for (Future<HttpResponse<Buffer>> each : sent) {
             HttpResponse<Buffer> response = await(each);
             assertThat(response.statusCode()).as(response.bodyAsString()).isIn(202, 503);
-            if (response.statusCode() == 202) { // A busy machine accepts fewer concurrent writes.
+            // Count only the accepted writes. A busy machine rejects some concurrent writes with 503.
+            if (response.statusCode() == 202) {
                 acknowledged.add(response.bodyAsJsonObject());
             }
         }

@@ -8,7 +8,10 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.Test;
 
-/** Kafka is replaced with an empty cluster, while the ledger and the read models survive. */
+/**
+ * Tests recovery after Kafka is replaced with an empty cluster, while the ledger and the organizations' databases
+ * survive.
+ */
 class LostKafkaIT extends MemberApiTestBase {
     @Test
     void resendsAndCommitsPendingChanges() throws Exception {

@@ -12,7 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.sqlite.SQLiteDataSource;
 
-/** Kafka and one organization's read model are lost, while the ledger and the other organizations survive. */
+/**
+ * Tests recovery after Kafka and one organization's database are lost, while the ledger and the other organizations
+ * survive.
+ */
 @LongRunning
 class LostViewIT extends MemberApiTestBase {
     private static final String LOST = "hospital-b";
@@ -40,7 +43,10 @@ class LostViewIT extends MemberApiTestBase {
         assertThat(loggedEvents(Topic.KEYS)).isNotEmpty();
     }
 
-    /** Empties the author's outbox to simulate old changes. An author retransmits only recently committed changes. */
+    /**
+     * Empties the author's outbox table, so that it cannot resend its changes. This simulates old changes, because an
+     * author resends only recently committed ones.
+     */
     private static void clearOutbox() throws Exception {
         SQLiteDataSource source = new SQLiteDataSource();
         source.setUrl("jdbc:sqlite:" + EmbeddedConsortium.file(directory, new OrganizationId("hospital-a")));

@@ -118,7 +118,8 @@ abstract class MemberApiTestBase {
     }
 
     /**
-     * Returns the array at a pointer below the sections of a card, or an empty array if the card has not arrived yet.
+     * Returns the JSON array at a path under {@code /sections/} in a card's REST response, or an empty array if the
+     * card has not arrived yet.
      */
     static JsonArray part(String organization, String card, String pointer) {
         return at(read(organization, "/v1/cards/" + card), "/sections/" + pointer) instanceof JsonArray list
@@ -222,7 +223,7 @@ abstract class MemberApiTestBase {
                 """, id, "Patient/" + patient);
     }
 
-    /** Makes the first amendment, and waits until every member has entered it. */
+    /** Adopts the first amendment to the consortium document, and waits until it is in effect at every member. */
     static void amend() throws Exception {
         ConsortiumHistory history =
                 ConsortiumHistory.of(consortium.foundingResult.consortium(), List.of(), Ed25519.preferred());

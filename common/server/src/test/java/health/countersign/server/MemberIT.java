@@ -160,7 +160,10 @@ class MemberIT extends MemberApiTestBase {
         commit("hospital-a", card, observation("after", patient));
     }
 
-    /** Uses the default settings, in which the store's timeout used to be as long as the request timeout. */
+    /**
+     * With the default settings, a locked database must lead to a Retry-After response before the request times out.
+     * The two timeouts used to be equal.
+     */
     @Test
     void busyStoreReturnsRetryAfter() throws Exception {
         String card = open(UUID.randomUUID().toString());

@@ -83,7 +83,10 @@ class MemberPostgresIT extends MemberIT {
         eventually(() -> assertThat(section("clinic", card, "medical")).hasSize(2));
     }
 
-    /** Uses the SQL from docs/how-to/postgres.md. */
+    /**
+     * A database that is restored from an older backup must catch up. The test uses the SQL from
+     * docs/how-to/postgres.md.
+     */
     @Test
     void readModelRestoredFromBackupCatchesUp() throws Exception {
         String card = open(patient);
@@ -112,7 +115,8 @@ class MemberPostgresIT extends MemberIT {
         consortium.start("clinic");
         List<String> sent = new ArrayList<>();
         sent.add(submit("hospital-a", changes(card), observation("o0", patient)).getString("change"));
-        // If two authors start a section concurrently, one change is rejected and proposed again under another id.
+        // Wait for the section's first change. If two authors both write a first change concurrently, one is rejected
+        // and proposed again under another id.
         await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(section("clinic", card, "medical")).hasSize(1));

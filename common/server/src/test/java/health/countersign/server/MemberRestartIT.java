@@ -41,8 +41,8 @@ class MemberRestartIT extends MemberApiTestBase {
     }
 
     /**
-     * One request is about to send its body, and the other would wait for 25 s. A request is in flight once it has
-     * received 100 Continue.
+     * Stops a service with two requests in flight: one is about to send its body, and the other is a long poll of 25 s.
+     * A request is in flight once it has received 100 Continue.
      */
     @Test
     void completesInFlightRequestsBeforeStopping() throws Exception {

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
-/** A hospital's systems send their full records of 22 people every night for a week. */
+/** Tests a hospital whose systems send their full records of 22 patients every night for a week. */
 @LongRunning
 class NightlyExportIT extends MemberApiTestBase {
     private static final String HOSPITAL = "hospital-a";
@@ -151,7 +151,7 @@ class NightlyExportIT extends MemberApiTestBase {
         return changed;
     }
 
-    /** Resends a Bundle, as feeds do, until the server has accepted it and all its entries are decided. */
+    /** Resends a Bundle, as source systems do, until the server has accepted it and every entry has a final result. */
     private static List<String> send(JsonObject bundle) throws Exception {
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             HttpResponse<Buffer> reply = await(request(HOSPITAL, HttpMethod.POST, "/fhir")
@@ -176,7 +176,7 @@ class NightlyExportIT extends MemberApiTestBase {
                         NightlyExportIT::name, entry -> plain(resource(entry)), (a, b) -> b, TreeMap::new));
     }
 
-    /** Returns all resources that another hospital has about the person of a record. */
+    /** Returns all resources that the second hospital has about the Patient in the given Bundle. */
     private static Map<String, JsonObject> stored(JsonObject record) throws Exception {
         String patient = entries(record)
                 .filter(entry -> type(entry).equals("Patient"))

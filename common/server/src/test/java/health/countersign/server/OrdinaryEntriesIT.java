@@ -9,7 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Entries from other systems are stored on the card exactly as they were sent. */
+/** Checks that entries from other systems are stored on the card exactly as they were sent. */
 class OrdinaryEntriesIT extends MemberApiTestBase {
     @Test
     void acceptsReferenceToEntryOnNoCard() throws Exception {

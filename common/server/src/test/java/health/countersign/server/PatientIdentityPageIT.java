@@ -20,7 +20,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests duplicates, link reviews and linked cards on the record page. The clinic is not a party of any card. */
+/**
+ * Tests how the patient record page shows possible duplicates, links that need confirmation, and linked cards. The
+ * clinic is not a party of any card.
+ */
 @LongRunning
 class PatientIdentityPageIT extends MemberApiTestBase {
     private static final String HOSPITAL_A = "hospital-a";
@@ -135,7 +138,7 @@ class PatientIdentityPageIT extends MemberApiTestBase {
         assertThat(page.locator(".allergies")).containsText("Vestergaard's allergen");
     }
 
-    /** Returns the first card. */
+    /** Creates two linked cards for one patient, with an allergy on the second. Returns the first card. */
     private String linkedCardsWithAllergyOnTheSecond(String given, String family, String birthDate) {
         String first = register(UUID.randomUUID().toString(), given, family, birthDate, "male");
         String second = register(patient, given, family, birthDate, "male");

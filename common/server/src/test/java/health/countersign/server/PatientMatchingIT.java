@@ -19,7 +19,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Tests {@code $match}, the warning on create and patient queries against running services. */
+/**
+ * Tests {@code $match}, the duplicate warning when a Patient is created, and emergency patient searches across
+ * organizations.
+ */
 class PatientMatchingIT extends MemberApiTestBase {
     private static final String A = "hospital-a";
     private static final String B = "hospital-b";
@@ -150,7 +153,8 @@ class PatientMatchingIT extends MemberApiTestBase {
         JsonObject woman = person("Oksana", "Delacroix", "1958-09-26").put("identifier", identifier("30417"));
         List<String> cards = List.of(open(A, woman, A, B, "insurer"), open(B, woman, A, B, "insurer"));
 
-        // The shared identifier makes a service add a Patient with a link to each card.
+        // Wait for the automatic link: because the identifier is the same, a service adds a linking Patient entry to
+        // each card.
         for (String hospital : List.of(A, B)) {
             cards.forEach(
                     card -> until(() -> section(hospital, card, "identity").size() == 2));

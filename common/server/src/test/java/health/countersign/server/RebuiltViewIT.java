@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests rebuilding a read model after the event log has dropped the outcomes of old proposals. */
+/** Tests rebuilding an organization's database after Kafka has deleted the validator's decisions on old proposals. */
 class RebuiltViewIT extends MemberApiTestBase {
     private static final List<String> OTHERS = List.of("hospital-b", "clinic", "billing-office", "insurer");
 

@@ -353,7 +353,7 @@ class RecordPageIT extends MemberApiTestBase {
         assertThat(page.locator(".person")).not().containsText("entries are what their authors signed");
     }
 
-    /** Returns a card response as a read model that is being rebuilt would send it. */
+    /** Returns the response for a card without entries, as a service sends it while its database is being rebuilt. */
     private static JsonObject empty(String card, JsonObject flag) {
         JsonObject sections = new JsonObject();
         for (Section section : Section.values()) {
@@ -399,7 +399,7 @@ class RecordPageIT extends MemberApiTestBase {
         assertThat(part("Who has read this record here")).containsText("emergency treatment: Unconscious");
     }
 
-    /** Registers a person with an identifier and an allergy, and waits until the organizations have the card. */
+    /** Registers a patient with an identifier and an allergy, and waits until the organizations have the card. */
     private String register() {
         family = "Doe-" + patient.substring(0, 8);
         JsonArray identifiers = new JsonArray().add(new JsonObject().put("value", mrn()));

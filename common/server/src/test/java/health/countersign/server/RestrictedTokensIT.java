@@ -18,12 +18,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A write-only token learns no stored content, and a patient's token learns nothing about other patients. */
+/**
+ * Checks that a write-only token cannot reveal stored content, and that a patient's token reveals nothing about other
+ * patients.
+ */
 class RestrictedTokensIT extends MemberApiTestBase {
     private static final String OWN = "hospital-a";
     private static final String SECRET = "Zephyrine";
 
-    /** The id, the identifier and the family name of the other patient, and the id of that patient's entries. */
+    /**
+     * The string used as the id, identifier and family name of a second patient, and as the id of that patient's
+     * entries.
+     */
     private static final String OTHER = "thackeray";
 
     private static final String NOBODY = "wolcott";
@@ -180,7 +186,10 @@ class RestrictedTokensIT extends MemberApiTestBase {
                 .contains("inactive");
     }
 
-    /** Asserts that a request about an existing patient gets the same response as one about nobody. */
+    /**
+     * Asserts that a request about another existing patient gets the same response as one about a patient who does not
+     * exist.
+     */
     private static void assertAlike(int status, Function<String, HttpResponse<Buffer>> request) {
         assertThat(normalized(expect(status, request.apply(OTHER))))
                 .isEqualTo(normalized(expect(status, request.apply(NOBODY))));

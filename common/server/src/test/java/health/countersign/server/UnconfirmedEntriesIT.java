@@ -93,7 +93,10 @@ class UnconfirmedEntriesIT extends MemberApiTestBase {
         assertThat(unconfirmed("hospital-a", card, "medical")).isEmpty();
     }
 
-    /** The approvals race with the withdrawals. */
+    /**
+     * Withdraws changes while reviewers are approving them. A change must never be reported as both withdrawn and
+     * committed.
+     */
     @Test
     void onlyUncommittedChangesAreReportedAsWithdrawn() throws Exception {
         String card = open(patient);

@@ -32,7 +32,10 @@ public final class Database implements AutoCloseable {
         this.generation = generation;
     }
 
-    /** Opens the store with the default caller timeout, which is also that of an API without its own setting. */
+    /**
+     * Opens the store with the default timeout for callers, 30 seconds. An API without its own timeout setting uses the
+     * same value.
+     */
     public static Database open(StoreSettings settings) throws IOException, SQLException {
         return open(settings, DEFAULT_TIMEOUT);
     }
@@ -82,7 +85,9 @@ public final class Database implements AutoCloseable {
         return writer.submitBackground(work);
     }
 
-    /** Removes the remains of deleted rows from the store's files. Writes are paused until the future completes. */
+    /**
+     * Removes the leftover bytes of deleted rows from the store's files. Writes are paused until the future completes.
+     */
     public CompletableFuture<Void> scrub() {
         return writer.scrub();
     }

@@ -19,9 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists every table that holds data from a change's content, with the statement that erases it. A test fails for any
- * table that is neither listed here nor known to hold no content. {@link Database#scrub} removes the remains of deleted
- * rows from the files.
+ * Erases the content of changes from every table that holds any. A test fails for any table that is neither listed here
+ * nor known to hold no content. {@link Database#scrub} removes the leftover bytes of deleted rows from the files.
  */
 public record ErasableTables(Session session) {
 
@@ -46,11 +45,15 @@ public record ErasableTables(Session session) {
             Map.entry("signed_proposals", "UPDATE signed_proposals SET ciphertext = NULL WHERE ord IN " + MARKED),
             Map.entry("section_keys", "DELETE FROM section_keys WHERE change_id IN " + MARKED_IDS),
             Map.entry("outbox", "DELETE FROM outbox WHERE change_id IN " + MARKED_IDS),
-            // Other idempotency rows hold only an id. They stay, so that a repeated request is not written again.
+            // Only the idempotency rows of FHIR requests hold content. Other rows hold only an id and are retained, so
+            // that a repeated request is not written again.
             Map.entry(
                     "idempotency", "DELETE FROM idempotency WHERE key LIKE 'fhir %' AND change_id IN " + MARKED_IDS)));
 
-    /** Removes the keys from the table {@code loose_files} and schedules the files for deletion. */
+    /**
+     * The statement that schedules the erased attachment files for deletion and removes their encryption keys from the
+     * table {@code loose_files}.
+     */
     private static final String DELETE_FILES = OrphanFileTable.expireNowSql(" FROM attachments WHERE ord IN " + MARKED);
 
     /** The erase statement for each per-section table. Its parameters are the card and the section. */
@@ -91,8 +94,8 @@ public record ErasableTables(Session session) {
     }
 
     /**
-     * Marks a change as erased. A change that has not appeared in the event log expires, because it can no longer be
-     * sent.
+     * Marks a change as erased. If the change has not reached Kafka yet, it is also marked as expired, because it can
+     * no longer be sent.
      */
     private void markErased(StoredProposal stored) {
         new ProposalTable(session).setContentState(stored.change(), ContentState.ERASED);

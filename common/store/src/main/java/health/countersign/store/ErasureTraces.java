@@ -16,12 +16,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The steps of an erasure that need the data before it is deleted: writing tombstones and redacting the audit log. */
+/**
+ * Runs the steps of an erasure that need the data before it is deleted. Writes tombstones (hashes that block a later
+ * import of the erased data) and redacts the audit log.
+ */
 record ErasureTraces(Session session) {
     private static final String PATIENT = "Patient";
 
     /**
-     * Writes the tombstones for an erasure, and redacts the audit log if it erases the whole card.
+     * Writes the tombstones (hashes that block a later import) for an erasure. If the whole card is erased, also
+     * redacts the audit log.
      *
      * @param covered the changes whose content is about to be deleted
      */
@@ -31,7 +35,7 @@ record ErasureTraces(Session session) {
         EntryTable entries = new EntryTable(session);
         List<JsonNode> patients =
                 new ArrayList<>(parse(entries.current(card, PATIENT)).toList());
-        // A rejected change may be about another person, and was never part of the record.
+        // Skip rejected changes: they may be about another patient, and were never part of the card.
         covered.stream()
                 .filter(change -> change.state() != ProposalState.REJECTED)
                 .flatMap(change -> parse(entries.of(change.change())))
@@ -43,14 +47,18 @@ record ErasureTraces(Session session) {
                     }
                 });
         patients.forEach(patient -> tombstones.addPatient(card, patient));
-        // A rebuilt read model repeats the erasure. It must not redact what was recorded after a new registration.
+        // Redact only once. Rebuilding the read model replays the erasure, which must not redact audit entries written
+        // after the patient registered again.
         if (erasure.header().erasure().orElseThrow().wholeCard() && !tombstones.isWholeCard(card)) {
             redact(card, erasure.id(), patients);
             tombstones.addWholeCard(card);
         }
     }
 
-    /** Redacts the audit log entries of cards that an earlier version erased. Their Patients are no longer known. */
+    /**
+     * Redacts the audit log entries of cards that an earlier release erased. The Patient resources of these cards are
+     * no longer known.
+     */
     void catchUp() {
         session.map(
                         "SELECT card, change_id FROM erased_sections WHERE whole = 1 AND section = 'identity'",

@@ -11,19 +11,25 @@ import health.countersign.domain.Signature;
 import health.countersign.store.engine.Session;
 import java.util.List;
 
-/** Stores the erased sections and the erasure receipts. */
+/**
+ * Stores which sections were erased, and the erasure receipts (signed confirmations that an organization deleted its
+ * copy).
+ */
 public record Erasures(Session session) {
 
     /** The latest erasure of a section. */
     public record LatestErasure(Section section, ChangeId change, boolean wholeCard) {
 
-        /** Returns whether this erasure covers the data that a change of its card added to its section. */
+        /**
+         * Returns whether this erasure applies to the data that the given change wrote to the erased section. A change
+         * that depends on the erasure is exempt, unless the whole card was erased.
+         */
         boolean covers(Header header) {
             return wholeCard || !header.dependencies().contains(change);
         }
     }
 
-    /** An erasure for which this organization issues a receipt. */
+    /** An erasure for which this organization must send a receipt (a signed confirmation that it deleted its copy). */
     public record PendingReceipt(ChangeId change, CardId card) {}
 
     public void add(Proposal erasure) {
@@ -53,16 +59,16 @@ public record Erasures(Session session) {
     }
 
     /**
-     * Returns whether an erasure covers the data that a change adds to the given section, such as the keys in a
-     * handover.
+     * Returns whether an erasure applies to the data that a change adds to the given section. For example, a change
+     * that gives a card new parties carries keys of other sections.
      */
     public boolean cover(Header header, Section section) {
         return of(header.card()).stream().anyMatch(latest -> latest.section() == section && latest.covers(header));
     }
 
     /**
-     * Records that this organization owes a receipt for an erasure. The rows are deleted, but their bytes may remain in
-     * the store's files until these are scrubbed.
+     * Records that this organization must still send a receipt (a signed confirmation of deletion) for an erasure. The
+     * rows are deleted, but their bytes may remain until the store's files are rewritten.
      */
     public void addPendingReceipt(Proposal erasure) {
         session.update(
@@ -86,7 +92,10 @@ public record Erasures(Session session) {
         return selectReceipts("WHERE scrubbed = 1");
     }
 
-    /** Returns the completed erasures for which this organization's receipt has not yet appeared in the event log. */
+    /**
+     * Returns the completed erasures whose receipt (this organization's signed confirmation) has not appeared in Kafka
+     * yet.
+     */
     public List<PendingReceipt> unconfirmed(OrganizationId self) {
         return selectReceipts(
                 "e WHERE scrubbed = 1 AND NOT EXISTS"

@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 public record ProposalGroups(Session session) {
 
     /**
-     * Returns the members of an uncommitted proposal's group in group order, or only the proposal if it has no group.
+     * Returns all proposals of an uncommitted proposal's group (changes that commit together), in group order. Returns
+     * only the given proposal if it has no group.
      */
     public List<StoredProposal> of(StoredProposal proposal) {
         Header header = proposal.header();
@@ -33,15 +34,18 @@ public record ProposalGroups(Session session) {
         return all.isEmpty() ? List.of(proposal) : all;
     }
 
-    /** Returns the last proposal of the group. The author tracks and resubmits a group by its last proposal. */
+    /**
+     * Returns the last proposal of the given proposal's group (changes that commit together). The author tracks and
+     * resubmits a group by its last proposal.
+     */
     public StoredProposal last(StoredProposal proposal) {
         List<StoredProposal> all = of(proposal);
         return all.get(all.size() - 1);
     }
 
     /**
-     * Returns the proposal whose end caused the rest of its group to end. Returns empty while any of them is still
-     * open.
+     * Returns the proposal whose rejection or expiry made the rest of its group (changes that commit together) fail.
+     * Returns empty while any proposal of the group is undecided.
      */
     public Optional<StoredProposal> endCause(StoredProposal proposal) {
         List<StoredProposal> all = of(proposal);
@@ -55,7 +59,10 @@ public record ProposalGroups(Session session) {
                 : Optional.empty();
     }
 
-    /** Returns the earlier changes of a committed change's group in group order, followed by the change itself. */
+    /**
+     * Returns the changes that precede a committed change in its group (changes that commit together), in order,
+     * followed by the change itself.
+     */
     public List<ChangeId> upTo(ChangeId change) {
         CommittedChangeTable changes = new CommittedChangeTable(session);
         CommittedChange last = changes.find(change).orElseThrow();

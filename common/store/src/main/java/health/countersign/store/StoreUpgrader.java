@@ -16,11 +16,11 @@ import java.util.function.Function;
 record StoreUpgrader(DatabaseDialect engine) {
     private static final String GENERATION = "generation";
 
-    /** Upgrades the store and returns its generation. */
+    /** Upgrades the store and returns its generation: the random id that it received when it was created. */
     String run(AuditLogContinuityCheck.StoreState storeState, boolean allowNewAuditLog)
             throws IOException, SQLException {
-        // Runs before the schema migration, so that an operator who is told to delete an outdated read model loses no
-        // audit log entries.
+        // Move legacy audit entries out of the read model first. The schema migration may tell the operator to delete
+        // the read model, which would lose them.
         Optional<String> next = Optional.of("")
                 .filter(first ->
                         withSession(engine.reader(), session -> new LegacyAuditLogMigration(session).isPending()));
@@ -29,7 +29,8 @@ record StoreUpgrader(DatabaseDialect engine) {
             next = inTransaction(session -> new LegacyAuditLogMigration(session).migrate(after));
         }
         engine.migrate();
-        // Runs at every start, because a replica of an earlier version may have written since the last one.
+        // Index missing Patients at every start, because a replica of an earlier release may have stored some since the
+        // previous start.
         boolean more = true;
         while (more) {
             more = inTransaction(session -> new PatientIndex(session).catchUp());

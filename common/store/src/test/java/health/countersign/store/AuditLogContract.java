@@ -105,7 +105,10 @@ public abstract class AuditLogContract {
         assertThat(verdict.end().length()).isEqualTo(1);
     }
 
-    /** Writes entries to the read model as the first version did. That version may also run alongside this one. */
+    /**
+     * Writes audit entries to the read model, as the first release did, and checks that they are migrated only once.
+     * That release may also run alongside the current one.
+     */
     @Test
     void legacyEntriesAreMigratedOnceAndOutliveReadModel() throws Exception {
         List<AccessEvent> earlier =

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the state of a store when one of its two files has room for the next commit and the other does not. */
+/**
+ * Tests a SQLite store when one of its two files (read model and audit log) has room for the next commit and the other
+ * does not.
+ */
 class FullFileTest {
     private static final CardId CARD = new CardId("11111111-1111-4111-8111-111111111111");
     private static final String LIMITED = "ulimit -f 16384 && exec \"$0\" \"$@\"";

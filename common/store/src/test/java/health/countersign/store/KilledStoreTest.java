@@ -146,7 +146,10 @@ class KilledStoreTest {
         assertThat(count(database, "b")).isEqualTo(2);
     }
 
-    /** The first release does not know about the journal. */
+    /**
+     * Simulates the first release writing to the database after a crash. That release ignores the write journal, which
+     * then cannot be replayed.
+     */
     @Test
     void rejectsReadModelChangedByEarlierVersionAfterCrash() throws Exception {
         String insert = "INSERT INTO meta (name, value) VALUES ('c', '0')";

@@ -63,7 +63,7 @@ class PostgresOutageIT {
         database = Database.open(StoreSettings.postgres(settings));
     }
 
-    /** The numbers of the writes that were acknowledged and of those that failed. */
+    /** The sequence numbers of the writes that were acknowledged and of those that failed. */
     private record WriteResults(Set<Integer> done, Set<Integer> failed) {}
 
     @RepeatedTest(5)
@@ -191,7 +191,10 @@ class PostgresOutageIT {
         assertThat(numbers()).hasSize(300).contains(1, 300);
     }
 
-    /** Writes several values at a time, so that a kill always interrupts writes in progress. */
+    /**
+     * Writes until {@code stop} is set. Several writes run concurrently, so that killing the server always interrupts
+     * some of them.
+     */
     private WriteResults writeUntil(AtomicBoolean stop, AtomicInteger acknowledged) {
         WriteResults results = new WriteResults(new HashSet<>(), new HashSet<>());
         for (int first = 1; !stop.get(); first += CONCURRENT_WRITES) {

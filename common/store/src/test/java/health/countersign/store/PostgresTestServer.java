@@ -36,7 +36,7 @@ public final class PostgresTestServer implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** Starts a new server. If PostgreSQL is not available on this machine, the test ends here. */
+    /** Starts a new server. If PostgreSQL is not available on this machine, the calling test does not continue. */
     public static PostgresTestServer start() {
         Path directory = Uncheck.get(() -> Files.createTempDirectory("countersign-views-"));
         PostgresServer server = ExternalDependency.require(() -> PostgresServer.start(directory));

@@ -34,8 +34,8 @@ public final class TestStores {
     }
 
     /**
-     * Creates an empty store in a new directory. It copies the files of the first such store, because creating the
-     * tables takes longer than most tests.
+     * Creates an empty store in a new directory. After the first call, it copies cached database files, because
+     * creating the tables takes longer than most tests.
      */
     public static synchronized StoreSettings empty(Path directory) throws IOException, SQLException {
         if (EMPTY.isEmpty()) {

@@ -27,7 +27,8 @@ class ArchitectureTest {
     }
 
     /**
-     * Excludes test classes. ArchUnit's built-in option does not recognize the output directory of the quick profile.
+     * Excludes test classes from the analysis. ArchUnit's built-in option does not recognize the output directory of
+     * the Maven profile {@code quick}.
      */
     static final class WithoutTests implements ImportOption {
         @Override

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
  * next to it.
  */
 class ImageLibrariesIT {
-    /** Package prefixes of the Kafka broker, which only the lab uses, and of test libraries. */
+    /**
+     * The package prefixes that must not occur in an image: test libraries, and the Kafka broker, which only the
+     * evaluation build uses.
+     */
     private static final List<String> FORBIDDEN_PREFIXES = List.of(
             "kafka.",
             "org.apache.kafka.metadata.",
@@ -43,8 +46,8 @@ class ImageLibrariesIT {
     private static Path libraries;
 
     /**
-     * Locates the jar in its module's output directory. Each profile has its own output directory, so the name is taken
-     * from this module's.
+     * Locates {@code countersign.jar} and its libraries. Each Maven profile has its own output directory, so the
+     * directory name is copied from this module's output directory.
      */
     @BeforeAll
     static void findTheProgram() throws Exception {

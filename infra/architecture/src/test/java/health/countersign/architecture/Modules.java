@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the modules on disk, so that the rules cover a new module without anyone having to register it. */
+/** Finds the Maven modules on disk, so that the architecture rules cover a new module automatically. */
 final class Modules {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
     private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
@@ -28,8 +28,8 @@ final class Modules {
     }
 
     /**
-     * Returns the package of a module. It is named after the directory without hyphens, except for the program itself,
-     * which uses {@code app}.
+     * Returns the Java package of a module, which is named after the module's directory without hyphens. The module
+     * {@code countersign} is the exception and uses {@code app}.
      */
     static String packageOf(Path module) {
         String name = module.getFileName().toString();

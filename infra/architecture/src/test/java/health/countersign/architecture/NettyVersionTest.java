@@ -27,7 +27,10 @@ class NettyVersionTest {
         assertThat(versions.values()).as(versions.toString()).containsOnly(versions.get("netty-common"));
     }
 
-    /** Parses a version such as {@code 4.3.0.Final}; the JDK's format allows no trailing zeros. */
+    /**
+     * Parses a Netty version such as {@code 4.3.0.Final}. Trailing zeros are removed, because the JDK's version format
+     * does not allow them.
+     */
     private static Runtime.Version release(String version) {
         return Runtime.Version.parse(version.replaceFirst("(\\.0)*\\.Final$", ""));
     }

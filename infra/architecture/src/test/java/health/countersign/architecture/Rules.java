@@ -30,7 +30,7 @@ final class Rules {
 
     private static final String COMMON = "domain json fhir platform ledger";
     private static final String MEMBER = COMMON + " rules consortium store member";
-    /** The lab code: the modules of {@code infra}. */
+    /** The modules under {@code infra}, which serve only evaluation and testing. */
     private static final String[] LABORATORY = {
         "processes", "postgres", "embedded", "bigchaindb", "kafka", "lab", "faults"
     };
@@ -217,7 +217,7 @@ final class Rules {
 
     private Rules() {}
 
-    /** Returns the package names of the lab code. */
+    /** Returns the package names of the modules under {@code infra}, which serve only evaluation and testing. */
     static Stream<String> laboratory() {
         return Arrays.stream(LABORATORY).map(module -> ROOT_PACKAGE + module);
     }
@@ -288,8 +288,8 @@ final class Rules {
     }
 
     /**
-     * Matches all classes except those that run on Kafka's threads, and the database class, whose blocking code never
-     * runs on an event loop.
+     * Matches the classes that must not make blocking calls. Only the classes that run on Kafka's threads and the
+     * database class are exempt, because their blocking code never runs on an event loop.
      */
     private static DescribedPredicate<JavaClass> mustNotBlock() {
         Set<String> blocking = Set.of(

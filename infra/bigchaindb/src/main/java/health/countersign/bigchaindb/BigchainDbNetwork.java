@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * A BigchainDB network on this machine, with either one validator or four, of which any one may fail. All state is
- * stored in one directory, from which a later command can find the network whether or not it is running. All methods
+ * Starts and stops a BigchainDB network on this machine. It has one node, or four nodes of which one may fail. All
+ * state is stored in one directory, so that another process can find the network even while it is stopped. All methods
  * block.
  */
 public final class BigchainDbNetwork {
@@ -37,7 +37,7 @@ public final class BigchainDbNetwork {
         BigchainDbNetwork network = find(settings.directory()).orElseGet(() -> create(settings, programs));
         if (network.nodes.size() != settings.validators()) {
             throw new IllegalArgumentException(
-                    "%s already contains a network of %d validators, but the requested number is %d"
+                    ("%s already contains a network of %d BigchainDB nodes, but %d were requested;" + " use the existing number or another directory")
                             .formatted(settings.directory(), network.nodes.size(), settings.validators()));
         }
         network.start(progress);
@@ -91,8 +91,8 @@ public final class BigchainDbNetwork {
     }
 
     /**
-     * Returns Tendermint's {@code genesis.json}, which names the chain and its validators. It is identical on all
-     * nodes.
+     * Returns Tendermint's {@code genesis.json}, which contains the chain id and the nodes' keys. It is identical on
+     * all nodes.
      */
     public byte[] genesis() {
         return TendermintHome.of(nodes.get(0).directory()).genesis();

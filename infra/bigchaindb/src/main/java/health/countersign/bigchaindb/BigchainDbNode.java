@@ -38,7 +38,10 @@ public final class BigchainDbNode {
         this.mongoDb = mongoDb;
     }
 
-    /** Creates a new node. Its network creates the keys and the genesis file. */
+    /**
+     * Creates a new node's directory and saves its settings. {@link BigchainDbNetwork} creates the keys and
+     * Tendermint's genesis file.
+     */
     static BigchainDbNode create(Path directory, NodePrograms programs, NodePorts ports, Optional<String> mongoDb) {
         Properties state = new Properties();
         ports.writeTo(state);
@@ -73,12 +76,12 @@ public final class BigchainDbNode {
         return URI.create("http://%s:%d".formatted(LOOPBACK, ports.rpc()));
     }
 
-    /** Returns the port on {@link #LOOPBACK} at which other validators connect to this node. */
+    /** Returns the port on {@link #LOOPBACK} at which the other nodes connect to this node's Tendermint. */
     int peerPort() {
         return ports.peers();
     }
 
-    /** Returns the id by which other validators identify this node. */
+    /** Returns the Tendermint node id, by which the other nodes identify this one. */
     String peerId() {
         return TendermintHome.of(directory).nodeId(programs.tendermint());
     }
@@ -127,8 +130,8 @@ public final class BigchainDbNode {
     }
 
     /**
-     * Starts BigchainDB. A BigchainDB process works with only one Tendermint process, from the start of both, so both
-     * are stopped first if either is down.
+     * Starts BigchainDB, unless it and Tendermint are both running. The two processes must always start as a pair, so
+     * if only one is running, it is stopped first.
      */
     void startBigchainDb() {
         if (isAlive(BIGCHAINDB) && isAlive(TENDERMINT)) {
@@ -170,7 +173,8 @@ public final class BigchainDbNode {
     }
 
     /**
-     * Waits until the node responds and has loaded its validators, without which every post would fail.
+     * Waits until the node responds and has loaded the list of Tendermint validators. Until then, posting a transaction
+     * would fail.
      *
      * @throws health.countersign.processes.ProcessFailedException on timeout; it includes the end of the log
      */
@@ -184,7 +188,7 @@ public final class BigchainDbNode {
         process(BIGCHAINDB).await("loaded its validators", timeout, () -> ReadinessProbe.responds(validators, "[{"));
     }
 
-    /** Stops the processes gracefully, dependents first, and waits until they have exited. */
+    /** Stops Tendermint, BigchainDB and the database gracefully, in that order, and waits until they have exited. */
     public void stop() {
         end(TENDERMINT);
         end(BIGCHAINDB);

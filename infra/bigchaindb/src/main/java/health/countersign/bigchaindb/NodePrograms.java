@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
 
 /**
- * The executables of a node, built once per machine from published packages.
+ * The installed executables of a BigchainDB node. They are built once per machine from published packages.
  *
  * @param python the interpreter of a virtual environment that contains BigchainDB and its libraries
  * @param tendermint the statically linked Tendermint binary
@@ -72,7 +72,7 @@ public record NodePrograms(Path python, Path tendermint) {
 
     private static void build(Toolchain toolchain, Path home, NodePrograms programs, Consumer<String> progress)
             throws IOException {
-        FileUtils.deleteDirectory(home.toFile()); // leftovers of an interrupted build
+        FileUtils.deleteDirectory(home.toFile()); // Remove any leftovers of an interrupted build.
         Files.createDirectories(home);
         PinnedFiles.writeBuild(home);
         progress.accept("BigchainDB 2.2.2: installing it and its libraries from PyPI (first run only)");

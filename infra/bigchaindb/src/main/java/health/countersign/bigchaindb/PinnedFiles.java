@@ -31,7 +31,10 @@ final class PinnedFiles {
         write(SCRIPTS, directory);
     }
 
-    /** Returns twelve hex digits that depend on the pinned build files and the build target. */
+    /**
+     * Returns a cache key of twelve hex digits. It is a hash of the files that pin dependency versions, and of {@code
+     * target}, the Python version.
+     */
     static String hash(String target) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");

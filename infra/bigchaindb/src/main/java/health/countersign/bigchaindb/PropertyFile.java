@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Properties;
 
-/** Reads and atomically writes the properties files that later commands use. */
+/**
+ * Reads and atomically writes the properties files in which a local BigchainDB network saves its state between runs.
+ */
 final class PropertyFile {
     private PropertyFile() {}
 

@@ -14,7 +14,7 @@ record TendermintHome(Path directory) {
         return new TendermintHome(node.resolve("tendermint"));
     }
 
-    /** Generates validator keys for each node directory, and one shared genesis file. */
+    /** Generates Tendermint's signing keys in each node's directory, and one genesis file that all nodes share. */
     static void create(Path tendermint, Path network, List<Path> nodes) {
         Path generated = network.resolve("genesis");
         CommandRunner.run(
@@ -35,7 +35,7 @@ record TendermintHome(Path directory) {
         });
     }
 
-    /** Returns the genesis file, which names the chain and its validators. */
+    /** Returns Tendermint's genesis file, which contains the chain id and the nodes' keys. */
     byte[] genesis() {
         return Uncheck.apply(Files::readAllBytes, directory.resolve("config/genesis.json"));
     }

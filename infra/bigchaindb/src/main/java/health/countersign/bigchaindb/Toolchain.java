@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The tools that build the programs of a node.
+ * The Python and Go installations that are needed to build BigchainDB and Tendermint.
  *
- * @param python a CPython version that the lock file supports
+ * @param python a CPython executable whose version the dependency lock file supports
  * @param pythonVersion the Python version, such as {@code 3.11.2}
- * @param go any Go version that can read our module
+ * @param go a Go executable of version 1.21 or newer
  */
 record Toolchain(Path python, String pythonVersion, Path go) {
     private static final String PYTHON_MISSING = "a BigchainDB node needs Python 3.10 or 3.11 with its venv module "

@@ -51,7 +51,10 @@ class BigchainDbNetworkIT {
         assertThat(ReadinessProbe.listens(started.node(0).api().getPort())).isFalse();
     }
 
-    /** Without the index, looking up the block of a transaction would make the node scan all blocks. */
+    /**
+     * A restart must recreate a missing index of blocks by transaction. Without it, finding a transaction's block would
+     * scan all blocks.
+     */
     @Test
     void createsMissingBlockIndexOnStart() {
         BigchainDbNetwork network = BigchainDbNetwork.start(NetworkSettings.of(directory, 1), programs, line -> {});

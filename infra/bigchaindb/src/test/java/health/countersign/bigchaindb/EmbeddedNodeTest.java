@@ -40,7 +40,10 @@ class EmbeddedNodeTest extends LedgerNodeContract {
         return embedded;
     }
 
-    /** The embedded node stores its ports in its directory, so its addresses are stable across restarts. */
+    /**
+     * Adapts the embedded node to the contract tests. The node saves its ports in its directory, so its addresses are
+     * stable across restarts.
+     */
     private static final class Embedded implements LedgerUnderTest {
         private final Vertx vertx;
         private Optional<EmbeddedLedgerNode> running = Optional.empty();

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Runs the guard's unit tests, which are written in Python like the guard itself. */
+/**
+ * Runs the Python unit tests of {@code guard.py}, the script that protects a BigchainDB node from transactions that
+ * would halt it.
+ */
 class GuardTest {
     @Test
     void guardUnitTestsPass() {

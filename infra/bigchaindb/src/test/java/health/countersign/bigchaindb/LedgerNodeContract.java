@@ -187,7 +187,10 @@ public abstract class LedgerNodeContract extends NodeResponsesContract {
         proxy.close();
     }
 
-    /** Follows a lane with such a long polling interval that only a reconnect can trigger catching up. */
+    /**
+     * Starts reading a lane with a one-hour polling interval, so that missed transactions can only be found through a
+     * reconnect.
+     */
     private LaneFollower follow(Ledger source, String lane, List<String> delivered) {
         LaneFollower.TransactionHandler handler = (tx, height) -> {
             delivered.add(tx.id());

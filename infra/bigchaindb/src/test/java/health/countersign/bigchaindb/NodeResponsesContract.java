@@ -65,8 +65,8 @@ abstract class NodeResponsesContract extends LedgerContract {
     }
 
     /**
-     * Waits until the vector can be read back. A real node returns a false {@code condition.uri} in corrected form, so
-     * that vector's content no longer matches its id and is not compared.
+     * Waits until the test vector's transaction can be read from the node, and asserts that it is unchanged. The vector
+     * with a wrong {@code condition.uri} is not compared, because a real node returns it with that field corrected.
      */
     private void awaitReadBack(LedgerVector vector) {
         JsonObject posted = new JsonObject(vector.text());
@@ -77,7 +77,10 @@ abstract class NodeResponsesContract extends LedgerContract {
         }
     }
 
-    /** Uses only vectors without earlier spends, so that the responses stay the same on a long-lived ledger. */
+    /**
+     * Uses only test vectors whose setup spends no outputs. The responses then stay the same when the test is repeated
+     * on a long-lived ledger.
+     */
     @Test
     void rejectsVectorsWithSameStatusAndErrorAsRealNode() {
         List<LedgerVector> refused = LedgerVector.all()
@@ -233,7 +236,7 @@ abstract class NodeResponsesContract extends LedgerContract {
         result(client.close());
     }
 
-    /** Filters the events by asset, because other clients may use the same ledger. */
+    /** Returns the events for the asset that {@code genesis} created. Other clients may be using the same ledger. */
     private static List<JsonObject> ofAsset(List<JsonObject> events, Transaction genesis) {
         return events.stream()
                 .filter(event -> event.getString("asset_id").equals(genesis.id()))

@@ -128,8 +128,8 @@ class RealNodeIT extends LedgerNodeContract {
     }
 
     /**
-     * Waits for the empty block that follows each transaction. Otherwise it would be created after the next start, and
-     * its commit steps would be counted too.
+     * Waits for the empty block that Tendermint creates after each transaction. Otherwise that block would be created
+     * after the restart, and the injected crash would hit it instead of the test's transaction.
      */
     private static void awaitEmptyBlock(NodeHttp tendermint) {
         await().until(() -> EMPTY.matcher(tendermint.get("/block").body()).find());

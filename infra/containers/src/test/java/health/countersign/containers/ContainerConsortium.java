@@ -59,7 +59,7 @@ final class ContainerConsortium implements AutoCloseable {
         try {
             consortium.startContainers();
             return consortium;
-        } catch (Exception e) { // otherwise the containers would outlive this JVM
+        } catch (Exception e) { // stop the containers, which would otherwise outlive this JVM
             consortium.close();
             throw e;
         }
@@ -148,7 +148,7 @@ final class ContainerConsortium implements AutoCloseable {
         DockerEngine.client().killContainerCmd(validator.getContainerId()).exec();
     }
 
-    /** Starts a new validator with the same settings. */
+    /** Starts a new validator container with the settings of the previous one. */
     void replaceValidator() throws IOException {
         validator = new ProgramContainer(folder.organizations().get(0), ProgramKind.VALIDATOR, network);
         start(List.of(validator));

@@ -29,7 +29,7 @@ final class LedgerContainer extends GenericContainer<LedgerContainer> {
         publish(free.get(0), API);
         publish(free.get(1), STREAM);
         publish(free.get(2), RPC);
-        // The list is empty until Tendermint has connected.
+        // Wait until the node lists its Tendermint validators. The list is empty until Tendermint has connected.
         waitingFor(Wait.forHttp("/api/v1/validators")
                 .forPort(API)
                 .forResponsePredicate(body -> body.contains("public_key"))

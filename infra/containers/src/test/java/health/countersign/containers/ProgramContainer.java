@@ -18,7 +18,10 @@ final class ProgramContainer extends GenericContainer<ProgramContainer> {
     private static final int MANAGEMENT = 9400;
     private static final String FOLDER = "/consortium";
 
-    /** C1 only: seven JVMs share two cores for a few minutes, which is too short for the C2 compiler to pay off. */
+    /**
+     * The JVM options of each container. They enable only the C1 compiler: seven JVMs share two cores for a few
+     * minutes, which is too short for C2 to pay off.
+     */
     private static final String JVM = "-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
 
     ProgramContainer(OrganizationFolder organization, ProgramKind kind, Network network) throws IOException {

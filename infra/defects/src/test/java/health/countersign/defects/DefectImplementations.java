@@ -11,16 +11,19 @@ import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Optional;
 
-/** Code that the advice calls when it needs more than one line, because inlined code cannot contain a lambda. */
+/**
+ * The longer parts of the injected defects. Byte Buddy advice calls these methods, because inlined advice code cannot
+ * contain a lambda.
+ */
 public final class DefectImplementations {
     private DefectImplementations() {}
 
-    /** Reports the transaction as committed as soon as a node has accepted it. */
+    /** Simulates a bug: reports the transaction as committed as soon as a ledger node has accepted it. */
     public static void commitOnAccept(Future<Void> posted, Promise<Optional<LedgerRefused>> outcome) {
         posted.onSuccess(accepted -> outcome.tryComplete(Optional.empty()));
     }
 
-    /** Returns all parties, whether or not they are readers. */
+    /** Simulates a bug: returns all parties of a card, including those that may not read the section. */
     public static List<OrganizationId> allParties(ConsortiumDocument document, Parties parties) {
         return document.organizations().stream()
                 .map(Organization::id)
@@ -28,7 +31,10 @@ public final class DefectImplementations {
                 .toList();
     }
 
-    /** Returns a verifier that also accepts a member's approval key in place of its seal key or recovery key. */
+    /**
+     * Simulates a bug: returns a verifier that accepts the wrong one of a member's keys. A signature by the approval
+     * key then passes where the seal key or the recovery key is required.
+     */
     public static SignatureVerifier withEitherKey(ConsortiumDocument document, SignatureVerifier verifier) {
         return (key, message, signature) -> verifier.verifies(key, message, signature)
                 || document.organizations().stream()

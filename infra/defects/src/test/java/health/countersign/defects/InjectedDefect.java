@@ -39,7 +39,7 @@ final class InjectedDefect implements AutoCloseable {
             throw new IllegalArgumentException(defect.target() + " is not there");
         }
         ClassReloadingStrategy reloading = ClassReloadingStrategy.fromInstalledAgent();
-        // Without this, Byte Buddy would add methods, which is not allowed when redefining a loaded class.
+        // Stop Byte Buddy from adding helper methods, which the JVM does not allow when a loaded class is redefined.
         ByteBuddy rewriting = new ByteBuddy().with(Implementation.Context.Disabled.Factory.INSTANCE);
         try (DynamicType.Unloaded<?> rewritten = rewriting
                 .redefine(type)

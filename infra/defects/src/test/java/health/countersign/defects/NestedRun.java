@@ -21,7 +21,10 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
  */
 record NestedRun(long tests, List<Throwable> failures) {
     private static final String ROOT_PACKAGE = "health.countersign.";
-    /** Disables automatic listeners, so that the enclosing test run does not report the nested failures as its own. */
+    /**
+     * A JUnit launcher configuration without automatic listeners, so that the enclosing test run does not report the
+     * nested failures as its own.
+     */
     private static final LauncherConfig ISOLATED = LauncherConfig.builder()
             .enableTestExecutionListenerAutoRegistration(false)
             .enableLauncherSessionListenerAutoRegistration(false)

@@ -53,7 +53,9 @@ public final class MainSupport {
     private static void close(AutoCloseable running, CountDownLatch stopped) {
         try {
             running.close();
-        } catch (Exception e) { // AutoCloseable declares Exception, and the JVM is exiting
+        } catch (Exception e) {
+            // The catch is broad because AutoCloseable declares Exception. The JVM is exiting, so only report the
+            // failure.
             System.err.println("failed to shut down cleanly: " + e);
         } finally {
             stopped.countDown();

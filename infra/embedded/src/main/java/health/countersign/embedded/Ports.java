@@ -15,8 +15,9 @@ public final class Ports {
     /**
      * Returns the port to listen on.
      *
-     * @param wanted a port from 1 to 65535, or 0 to use the previous port if it is free and any free port otherwise
-     * @param previous the port of the previous start, or 0
+     * @param wanted a port from 1 to 65535, or 0 to choose automatically: {@code previous} if it is free, and otherwise
+     *     any free port
+     * @param previous the port that the server used when it last ran, or 0
      * @throws EmbeddedStartException if {@code wanted} is not 0 and is in use
      */
     public static int choose(int wanted, int previous) {
@@ -45,7 +46,7 @@ public final class Ports {
 
     private static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket()) {
-            // A server can bind to a port that is in TIME_WAIT after a kill.
+            // Treat a port in TIME_WAIT, as left by a killed process, as free, because a server can bind to it.
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getAllByName(LOOPBACK)[0], port), 1);
             return true;

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Runs a series of seeds, several per consortium, and records each result in a journal.
+ * Runs one fault injection test per random seed, and records each result in a journal file. Several runs share one
+ * consortium.
  *
- * @param directory the directory for the journal, the evidence of each run and the consortiums
+ * @param directory the directory for the journal, the consortiums, and the files that each run collects for checking
  */
 record Campaign(
         SystemUnderTest.InfrastructureKind base,
@@ -22,7 +23,7 @@ record Campaign(
         int runsPerConsortium,
         Consumer<String> progress) {
 
-    /** Runs the seeds that are not in the journal yet, and returns their results. */
+    /** Runs a test for each random seed that has no recorded result yet, and returns the new results. */
     List<RunResult> run(List<Long> seeds) throws IOException, InterruptedException {
         Files.createDirectories(directory);
         CampaignLog journal = new CampaignLog(directory.resolve("journal.jsonl"));
@@ -47,7 +48,10 @@ record Campaign(
         return results;
     }
 
-    /** Returns an unused directory with this name. A number is appended if an interrupted campaign left one behind. */
+    /**
+     * Returns a directory path with this name that does not exist yet. A numeric suffix is added if an interrupted test
+     * series left such a directory behind.
+     */
     private Path unusedDirectory(String name) {
         Path unused = directory.resolve(name);
         for (int suffix = 2; Files.exists(unused); suffix++) {

@@ -13,7 +13,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The journal of a campaign's completed runs, with one JSON object per line. Interrupted runs are not recorded. */
+/**
+ * The file that records the completed fault injection runs, with one JSON object per line. Interrupted runs are not
+ * recorded.
+ */
 record CampaignLog(Path file) {
     private static final ObjectMapper JSON = new ObjectMapper();
 

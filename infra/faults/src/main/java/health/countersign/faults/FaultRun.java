@@ -34,8 +34,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The run of one seed. It sends changes while injecting faults and amendments, then repairs all faults, waits for the
- * system to settle, and checks the invariants.
+ * One fault injection test, determined by a random seed. It sends changes while it injects faults and amends the
+ * consortium document. It then repairs all faults, waits until every change has an outcome, and checks the invariants.
  */
 final class FaultRun {
     private final SystemUnderTest system;
@@ -88,7 +88,7 @@ final class FaultRun {
             writeEvidence(collector, replicas, submissions, subscribers);
             List<Violation> violations = checkInvariants(evidence);
             if (!settled) {
-                violations.add(new Violation("I10", "the system did not settle after all faults were repaired"));
+                violations.add(new Violation("I10", "some changes still had no outcome at every service and subscriber after all" + " faults were repaired"));
             }
             return new RunResult(plan, submissions, violations, (System.nanoTime() - startNanos) / 1_000_000);
         }
@@ -104,7 +104,7 @@ final class FaultRun {
         List<URI> notifications = system.programs().of(ProgramKind.NOTIFICATION).stream()
                 .map(running -> running.api())
                 .toList();
-        List<OrganizationId> entitled = medical; // they are entitled to see all changes
+        List<OrganizationId> entitled = medical; // medical organizations are entitled to see all changes
         List<Subscriber> subscribers = new ArrayList<>();
         for (int n = 0; n < notifications.size(); n++) {
             OrganizationId organization = entitled.get(n % entitled.size());
@@ -150,7 +150,10 @@ final class FaultRun {
         return all;
     }
 
-    /** Injects a permanent loss while no change is in flight. Returns the changes sent during and after the loss. */
+    /**
+     * Injects a permanent data loss, such as a deleted database, while no change is in flight. Returns the changes sent
+     * during and after the loss.
+     */
     private List<SentChange> injectLoss(Replicas replicas, Loss loss, Set<String> cards) {
         progress.accept(loss.name());
         PostLossWorkload workload = PostLossWorkload.read(system.vertx(), replicas, medical, cards);
@@ -162,7 +165,7 @@ final class FaultRun {
 
     private boolean awaitQuiescence(Replicas replicas, List<SentChange> submissions, List<Subscriber> subscribers) {
         boolean settled = new QuiescenceWaiter(system.vertx(), replicas).await(submissions, subscribers);
-        progress.accept(settled ? "the system has settled" : "the system did not settle");
+        progress.accept(settled ? "the system has settled: every service and subscriber knows the outcome of each change" : "the system did not settle: a service or subscriber still lacks the outcome of a change");
         return settled;
     }
 

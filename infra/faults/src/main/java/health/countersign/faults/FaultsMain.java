@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
                     + " sends changes to many cards. Meanwhile it injects the faults that the seed selects:"
                     + " programs are killed, paused and disconnected, and messages are delayed, duplicated and"
                     + " corrupted. It then repairs all faults and checks the invariants.",
-            "Runs already recorded in the directory's journal are skipped."
+            "Seeds whose results are already recorded in the directory's journal.jsonl are skipped."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -44,14 +44,14 @@ public final class FaultsMain implements Callable<Integer> {
             names = "--from",
             defaultValue = "1",
             paramLabel = "SEED",
-            description = "First seed (default: ${DEFAULT-VALUE}).")
+            description = "Random seed of the first run (default: ${DEFAULT-VALUE}).")
     private long from;
 
     @Option(
             names = "--runs",
             defaultValue = "1",
             paramLabel = "N",
-            description = "Number of seeds to run (default: ${DEFAULT-VALUE}).")
+            description = "Number of runs, each with the next random seed (default: ${DEFAULT-VALUE}).")
     private int runs;
 
     @Option(
@@ -79,7 +79,7 @@ public final class FaultsMain implements Callable<Integer> {
             names = "--losses",
             paramLabel = "LOSS",
             split = ",",
-            description = "Kinds of permanent loss to inject, two per run: ${COMPLETION-CANDIDATES}. Default: all.")
+            description = "Kinds of permanent data loss to inject, two per run: ${COMPLETION-CANDIDATES}. Default: all.")
     private Set<Loss> losses = EnumSet.allOf(Loss.class);
 
     @Option(
@@ -99,14 +99,14 @@ public final class FaultsMain implements Callable<Integer> {
     @Option(
             names = "--judge",
             paramLabel = "DIR",
-            description = "Recheck the evidence of an earlier run instead of starting a new run.")
+            description = "Check the invariants again on the files that an earlier run saved in DIR, instead of" + " starting a new run.")
     private Path evidence;
 
     @Option(
             names = "--dir",
             defaultValue = "countersign-faults",
             paramLabel = "DIR",
-            description = "Directory for the journal and the evidence of each run (default: ${DEFAULT-VALUE}).")
+            description = "Directory for the results and the collected files of each run (default: ${DEFAULT-VALUE}).")
     private Path directory;
 
     /** Runs the command and exits the JVM. */

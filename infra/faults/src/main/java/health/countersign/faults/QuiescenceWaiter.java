@@ -21,16 +21,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Waits until the system has settled: every subscriber has received the outcome of each change, and every replica of
- * every service knows it. This includes changes that a service proposed itself to replace a stale one. On timeout it
- * gives up, and the invariant checks report what is missing.
+ * Waits until every subscriber and every service replica knows the outcome of each change. This includes changes that a
+ * service resubmitted automatically after a conflict. On timeout it gives up, and the invariant checks report what is
+ * missing.
  */
 final class QuiescenceWaiter {
     private static final Set<String> ENDED = Set.of("committed", "rejected", "expired");
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final long SUBSCRIBER_POLL_MILLIS = 250;
 
-    /** Histories are polled less often, because one costs its service more than all changes still in flight. */
+    /**
+     * The interval between polls of a card's history. It is long, because one history request costs the service more
+     * than all changes still in flight.
+     */
     private static final long HISTORY_POLL_MILLIS = 1_000;
 
     private final Vertx vertx;
@@ -42,10 +45,13 @@ final class QuiescenceWaiter {
         this.replicas = replicas;
     }
 
-    /** The changes of a card: those that were acknowledged, and those that any history lists. */
+    /**
+     * A card with the ids of its known changes: those that a service acknowledged, and those that any replica lists in
+     * the card's history.
+     */
     private record Card(String id, Set<String> changes) {}
 
-    /** Waits for quiescence, and returns whether it was reached before the timeout. */
+    /** Waits until all subscribers and replicas know the outcome of every change. Returns false on timeout. */
     boolean await(List<SentChange> submissions, List<Subscriber> subscribers) {
         Map<String, Set<String>> acknowledged = submissions.stream()
                 .filter(submission -> submission.change().isPresent())
@@ -94,7 +100,10 @@ final class QuiescenceWaiter {
         return cards.stream().mapToInt(card -> card.changes().size()).sum();
     }
 
-    /** Waits for a replica's cards one by one. The others settle while it waits for the first. */
+    /**
+     * Waits, one card at a time, until a replica knows the outcomes of all changes. Polling in sequence costs little
+     * time, because all cards make progress meanwhile.
+     */
     private Future<Boolean> awaitReplica(RestClient replica, Deque<Card> cards) {
         if (cards.isEmpty()) {
             return Future.succeededFuture(true);
@@ -111,8 +120,8 @@ final class QuiescenceWaiter {
     }
 
     /**
-     * Returns whether all changes of a card have ended at a replica. The history covers them in one request; changes
-     * that it does not list are queried individually.
+     * Returns whether a replica reports a final outcome for every change of a card. One history request covers most
+     * changes. Changes that the history omits are queried individually.
      */
     private static Future<Boolean> isSettled(RestClient replica, Card card) {
         return replica.get("/v1/cards/%s/history".formatted(card.id()))
@@ -126,7 +135,7 @@ final class QuiescenceWaiter {
                 .otherwise(false);
     }
 
-    /** Returns, for each change that a history lists, whether it has ended. */
+    /** Returns, for each change in a card's history response, whether it has a final outcome. */
     private static Map<String, Boolean> outcomesReported(Response history) {
         JsonObject card = history.json();
         return Stream.of("changes", "proposals")

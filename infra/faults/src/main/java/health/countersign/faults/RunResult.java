@@ -5,7 +5,7 @@ import health.countersign.faults.load.SentChange;
 import health.countersign.faults.plan.FaultPlan;
 import java.util.List;
 
-/** The result of the run of one seed. */
+/** The result of one fault injection run: its plan, the changes sent, the invariant violations and the duration. */
 record RunResult(FaultPlan plan, List<SentChange> submissions, List<Violation> violations, long millis) {
     RunResult {
         submissions = List.copyOf(submissions);

@@ -5,11 +5,11 @@ import health.countersign.faults.plan.Loss;
 import java.util.Set;
 
 /**
- * The size and scope of a run.
+ * The size and scope of a fault injection run.
  *
- * @param changes the total number of changes, including those that open cards
+ * @param changes the total number of changes, including those that create cards
  * @param faults the kinds of faults that may be injected
- * @param losses the kinds of permanent loss that may be injected
+ * @param losses the kinds of permanent data loss that may be injected
  */
 record RunSettings(int changes, int cards, Set<FaultKind> faults, Set<Loss> losses) {
     RunSettings {

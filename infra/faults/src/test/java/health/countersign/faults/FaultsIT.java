@@ -21,14 +21,17 @@ import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the first seed of the campaign with fewer changes. The long campaigns run two seeds, plus one on a cluster. */
+/**
+ * Runs the fault injection test for the first random seed, with few changes. The long-running tests run two seeds, plus
+ * one on a real cluster.
+ */
 class FaultsIT {
     /** Matches an approval up to the start of its signature. */
     private static final Pattern APPROVAL = Pattern.compile("\"approvals\":\\[\\[\"[a-z-]+\",\"[a-z]+\",\\[\\],\"");
 
     private static final int LAST_LINES = 60;
 
-    /** Not deleted after the test, so that the evidence can be inspected. */
+    /** The output directory of the runs. It is not deleted after the test, so that their files can be inspected. */
     private Path directory;
 
     @BeforeEach
@@ -86,8 +89,8 @@ class FaultsIT {
     }
 
     /**
-     * Runs a campaign as a user would. The failure message includes its last lines, which the output of other tests
-     * would bury.
+     * Runs the fault injection command in a new JVM, as a user would. A failure message includes the command's last
+     * output lines, which the output of other tests would otherwise bury.
      */
     private void campaign(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(

@@ -16,14 +16,17 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 
 /**
- * Issues the certificates of a single-machine cluster for development and tests. Its key is stored in a file next to
- * them. In production, operators use their own PKI with the same subject names.
+ * Issues the TLS certificates of a single-machine Kafka cluster for development and tests. The CA key is stored in the
+ * same directory as the certificates. In production, operators use their own PKI with the same subject names.
  */
 public final class CertificateAuthority {
     private static final Duration CA_VALIDITY = Duration.ofDays(3650);
     private static final Duration VALIDITY = Duration.ofDays(365);
     private static final Duration RENEW_BEFORE = Duration.ofDays(30);
-    /** Certificates are backdated, because a clock can step back and the clocks of different machines differ. */
+    /**
+     * How far a certificate's validity starts in the past, because a clock can step back and the clocks of different
+     * machines differ.
+     */
     private static final Duration BACKDATED = Duration.ofMinutes(5);
 
     private final Path directory;

@@ -10,7 +10,10 @@ import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 
-/** Queries the state of the cluster as its operator. A check that times out returns false. */
+/**
+ * Queries the state of a Kafka cluster with an admin client that has the operator's permissions. A check that times out
+ * returns false.
+ */
 final class ClusterView implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 15_000;
 

@@ -154,10 +154,12 @@ public final class KafkaCluster {
         broker(broker).resume();
     }
 
-    /** Stops all brokers, gracefully if they manage within thirty seconds. Their data is kept. */
+    /**
+     * Stops all brokers and keeps their data. A broker that does not stop gracefully within thirty seconds is killed.
+     */
     public void stop() {
-        // Stop them concurrently, because the last broker alone would wait in vain for a quorum to approve its
-        // shutdown.
+        // Stop the brokers concurrently. If they stopped one by one, the last would wait in vain for a controller
+        // quorum to approve its shutdown.
         List<CompletableFuture<Void>> stops = brokers.stream()
                 .map(broker -> CompletableFuture.runAsync(
                         () -> broker.terminate(STOP_TIMEOUT), command -> new Thread(command, broker.name()).start()))

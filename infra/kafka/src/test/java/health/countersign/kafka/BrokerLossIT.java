@@ -39,7 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Kills a broker while records are being written, and checks that acknowledged records survive and writing continues.
- * The records go to topics where no service of another test receives them.
+ * The test writes to topics from which no service of another test receives these records.
  */
 @ExtendWith(ThreeBrokers.class)
 @LongRunning
@@ -51,7 +51,7 @@ class BrokerLossIT {
             new CardId("00000000-0000-4000-8000-000000000001"),
             Section.MEDICAL,
             new OrganizationId("north"));
-    /** Starts above the numbers that other tests and records use. */
+    /** The counter that gives each test record a unique number. It starts above the numbers that other tests use. */
     private static final AtomicInteger NUMBERS = new AtomicInteger(1_000_000);
 
     private final Queue<Integer> appended = new ConcurrentLinkedQueue<>();
@@ -109,14 +109,17 @@ class BrokerLossIT {
         assertThat(read(brokers, Topic.BATCHES)).containsAll(transacted);
     }
 
-    /** Waits until both kinds of producer have written further records. */
+    /** Waits until both the plain and the transactional producers have written more records. */
     private void awaitMore() {
         int appends = appended.size() + MORE_APPENDED;
         int numbers = transacted.size() + MORE_TRANSACTED;
         until(() -> appended.size() >= appends && transacted.size() >= numbers);
     }
 
-    /** Appends like a member, but as fast as possible. After a failure, the next append uses a new number. */
+    /**
+     * Appends numbered records through the event log as a member's service does, but as fast as possible. A failed
+     * append is not retried; the next one uses a new number.
+     */
     private void appendContinuously(int lane) {
         append(lane, NUMBERS.incrementAndGet()).onComplete(v -> {
             if (!done.get()) {
@@ -130,7 +133,10 @@ class BrokerLossIT {
                 .onSuccess(position -> appended.add(number));
     }
 
-    /** Writes like a validator's Kafka Streams. A number counts as acknowledged once its transaction is committed. */
+    /**
+     * Writes numbered records in Kafka transactions, as the validator's Kafka Streams application does. A record is
+     * treated as acknowledged once its transaction is committed.
+     */
     private void transactContinuously(ThreeBrokers brokers) {
         String id = ThreeBrokers.APPLICATION + "-" + NUMBERS.incrementAndGet();
         while (!done.get()) {
@@ -163,13 +169,16 @@ class BrokerLossIT {
         return List.of(new ProposalExpired(ANY_CHANGE, Instant.ofEpochMilli(number)));
     }
 
-    /** Returns the numbers of all committed records, read from the beginning as the operator. */
+    /**
+     * Reads the topic from the beginning as the Kafka superuser, and returns the number that each committed test record
+     * carries.
+     */
     private static Set<Integer> read(ThreeBrokers brokers, Topic topic) {
         EventLog operatorLog =
                 EventLog.open(brokers.vertx(), brokers.settings(KafkaCluster.OPERATOR), new SimpleMeterRegistry());
         Set<Integer> numbers = ConcurrentHashMap.newKeySet();
         var reader = await(operatorLog.readAll("loss", TopicLane.all(Set.of(topic), ThreeBrokers.LANES), batch -> {
-            batch.events() // other tests on the same brokers leave other event types
+            batch.events() // Ignore the other event types, which other tests write to the same brokers.
                     .filter(ProposalExpired.class::isInstance)
                     .forEach(event -> numbers.add(
                             (int) ((ProposalExpired) event).deadline().toEpochMilli()));

@@ -121,7 +121,8 @@ class ServicesIT {
     }
 
     /**
-     * Simulates an organization's service, which consumes proposals and drafts in its own group and responds to them.
+     * Simulates an organization's service. It consumes proposed changes and unsigned batches in its own consumer group,
+     * and responds to them.
      */
     private EventLog startMember(ThreeBrokers brokers, OrganizationId self) {
         EventLog log = open(brokers, self, Component.MEMBER);

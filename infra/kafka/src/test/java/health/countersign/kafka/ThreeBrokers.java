@@ -32,7 +32,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 final class ThreeBrokers implements ParameterResolver, AutoCloseable {
     static final int LANES = 2;
     static final String APPLICATION = "countersign-validator";
-    /** Only a broken cluster or a heavily loaded machine takes this long. */
+    /**
+     * The timeout for cluster operations in tests. Only a broken cluster or a heavily loaded machine takes this long.
+     */
     static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     static final AccessPlan PLAN = AccessPlan.of(
@@ -64,7 +66,7 @@ final class ThreeBrokers implements ParameterResolver, AutoCloseable {
         try {
             await(Topics.create(vertx, settings(KafkaCluster.OPERATOR), LANES));
             await(AccessRights.apply(vertx, settings(KafkaCluster.OPERATOR), PLAN, Set.of()));
-        } catch (RuntimeException | Error e) { // the brokers would otherwise outlive this JVM
+        } catch (RuntimeException | Error e) { // Kill the broker processes, which would otherwise outlive this JVM.
             cluster.brokers().forEach(cluster::kill);
             throw e;
         }

@@ -21,12 +21,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
-/** The steps that an organization's operator takes for an amendment, as described in the chart's README. */
+/**
+ * The steps that an organization's operator takes to amend the consortium document, as described in the Helm chart's
+ * README.
+ */
 record AmendmentSteps(Cluster cluster, ConsortiumFiles files, OrganizationId organization, URI service) {
     private static final Pattern FINGERPRINT = Pattern.compile("Fingerprint of this amendment: (\\w+)");
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    /** Writes a draft amendment to the file and returns its fingerprint. */
+    /** Writes a proposed new version of the consortium document to the file, and returns its fingerprint. */
     String amend(Path draft, String... options) {
         List<String> arguments = new ArrayList<>(List.of("amend", "--out", draft.toString()));
         arguments.addAll(List.of(options));

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Opens cards continuously on behalf of an organization, and retries when the service does not respond. */
+/** Creates cards continuously on behalf of an organization, and retries when the service does not respond. */
 final class BackgroundLoad {
     private static final long TIMEOUT_NANOS = Duration.ofMinutes(3).toNanos();
     /** The pause between cards, which leaves CPU time for starting pods. */
@@ -52,12 +52,12 @@ final class BackgroundLoad {
         return loop.map(v -> accepted());
     }
 
-    /** Opens one card. */
+    /** Creates one card for a new patient. */
     Future<AcceptedChange> open() {
         return open(UUID.randomUUID().toString());
     }
 
-    /** Opens a card for the patient with this id. */
+    /** Creates a card for the patient with this id. */
     Future<AcceptedChange> open(String id) {
         Change patient = Change.of("first visit").entry(FhirSamples.patient(id));
         String key = UUID.randomUUID().toString();

@@ -39,8 +39,8 @@ final class Chart {
     }
 
     /**
-     * Renders all objects of a release with these values. The embedded Helm omits hooks, including tests, so it renders
-     * a copy in which the hook annotation is renamed.
+     * Renders all objects of a Helm release with these values. The embedded Helm omits hooks, including tests. To
+     * include them, this method renders a copy of the chart in which the hook annotation is renamed.
      */
     static List<KubernetesObject> render(Path values) {
         String text = new Helm(copyTo(Path.of("target/chart"), content -> content.replace("helm.sh/hook", "hook")))

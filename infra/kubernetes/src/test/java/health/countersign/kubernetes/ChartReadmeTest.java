@@ -63,7 +63,10 @@ class ChartReadmeTest {
         return rows;
     }
 
-    /** Returns each leaf value with its default. An object that the table lists as a whole counts as one value. */
+    /**
+     * Returns the default of each Helm value, keyed by its dotted path. An object that the README's table lists as a
+     * whole counts as one value.
+     */
     private static Map<String, String> leaves(String prefix, JsonNode tree, Map<String, String> documented) {
         Map<String, String> leaves = new TreeMap<>();
         tree.properties().forEach(entry -> {

@@ -179,7 +179,8 @@ class ChartSettingsTest {
         given.forEach((type, keys) -> {
             Set<String> missing = SettingsKeys.of(type);
             missing.removeAll(keys);
-            // The notification service calls no other organization's service.
+            // Ignore the outbound authentication settings of the notification service, which calls no other
+            // organization's service.
             missing.removeIf(key -> type == NotificationSettings.class && key.startsWith("auth.outbound."));
             left.addAll(missing);
         });

@@ -24,7 +24,10 @@ record Cluster(String namespace) {
             "kubectl, helm and a cluster with our images: infra/kubernetes/cluster up raises one on this machine, and"
                     + " 'eval \"$(infra/kubernetes/cluster env)\"' names it";
 
-    /** How long to wait for a required cluster, which may still be starting. */
+    /**
+     * How long to wait for the Kubernetes cluster, which may still be starting, when the build does not allow skipping
+     * these tests.
+     */
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(20);
 
     /** Creates the namespace. Skips the test if there is no cluster. */

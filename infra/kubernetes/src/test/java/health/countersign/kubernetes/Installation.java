@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.apache.commons.io.IOUtils;
 
 /**
- * A consortium of three organizations on a cluster: its document and keys, the infrastructure from test images, and the
- * chart's release.
+ * A test consortium of three organizations on Kubernetes. It covers the consortium's files and keys, the Kafka, ledger
+ * and database pods, and the Helm release.
  */
 final class Installation {
     static final OrganizationId HOSPITAL = new OrganizationId("hospital");
@@ -79,7 +79,7 @@ final class Installation {
         int colon = IMAGE.lastIndexOf(':');
         arguments.addAll(List.of("--set", "image.repository=" + IMAGE.substring(0, colon)));
         arguments.addAll(List.of("--set-string", "image.tag=" + IMAGE.substring(colon + 1)));
-        // C1 only: all pods share two processors, so the C2 compiler does not pay off in time.
+        // Use only the C1 compiler. All pods share two processors, so C2 would not pay off during the test.
         arguments.addAll(List.of("--set", "javaOptions=-XX:MaxRAMPercentage=50 -XX:TieredStopAtLevel=1"));
         arguments.addAll(List.of("--set", "networkPolicy.apiFrom={" + cluster.namespace() + "}"));
         arguments.addAll(List.of("--set-file", "auth.issuers.local.jwks=" + files.issuerKeys()));
@@ -123,8 +123,8 @@ final class Installation {
         Path agreement = Path.of(found("agreement.json").toURI());
         AmendmentSteps.run(
                 List.of("consortium", "init", files.directory().toString(), "--consortium", agreement.toString()));
-        // The chart generates the settings. These files name local ports, which the commands would otherwise connect
-        // to.
+        // Delete the generated settings files, because the Helm chart creates its own. These files name local ports,
+        // which CLI commands would otherwise connect to.
         try (Stream<Path> all = Files.walk(files.organizations())) {
             for (Path settings :
                     all.filter(file -> file.toString().endsWith(".yaml")).toList()) {

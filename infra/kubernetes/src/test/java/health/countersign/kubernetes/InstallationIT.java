@@ -167,8 +167,8 @@ class InstallationIT {
     }
 
     /**
-     * Asserts that the change or its replacement is committed. A card opened for the old keys is rejected, and its
-     * author proposes it again.
+     * Asserts that the change or its automatic resubmission is committed. A change that was encrypted for keys that
+     * have since been rotated is rejected, and its author submits it again.
      */
     private void assertEventuallyCommitted(String change) throws Exception {
         OutcomeCollector.Outcome outcome = await(outcomes.of(change));
@@ -185,7 +185,8 @@ class InstallationIT {
     }
 
     /**
-     * Has the organizations sign, then waits until the notification service sees the version take effect on both lanes.
+     * Has the organizations sign a new version of the consortium document. Then waits until the notification service
+     * sees that version take effect on both lanes.
      */
     private void agree(Path draft, String fingerprint, List<OrganizationId> signing, long version) {
         signing.forEach(organization -> operator(organization).agree(draft, fingerprint));
@@ -269,7 +270,10 @@ class InstallationIT {
         assertAllCommitted(await(traffic.stop()));
     }
 
-    /** Returns whether the gate pod can connect. Its namespace is allowed to reach the APIs and nothing else. */
+    /**
+     * Returns whether the test's proxy pod ({@code gate}) can connect to the service's port. The pod's namespace is
+     * allowed to reach the APIs and nothing else.
+     */
     private boolean reaches(String service, int port) {
         String connect = "import socket; socket.create_connection((%s, %d), 5)".formatted("\"" + service + "\"", port);
         String output = cluster.kubectl(

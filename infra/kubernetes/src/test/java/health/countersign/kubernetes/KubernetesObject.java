@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 
 /** One rendered Kubernetes object. */
 record KubernetesObject(JsonNode tree) {
-    /** The API versions of the chart's objects. All are v1, which is the prefix of the typed model classes. */
+    /**
+     * The Kubernetes API versions that the chart's objects may use. All must be v1, because objects are deserialized
+     * into the client's {@code V1} model classes.
+     */
     private static final Set<String> VERSIONS =
             Set.of("v1", "apps/v1", "batch/v1", "networking.k8s.io/v1", "policy/v1");
 
@@ -25,7 +28,7 @@ record KubernetesObject(JsonNode tree) {
         return tree.at("/metadata/name").asText();
     }
 
-    /** Returns the program that the object belongs to. */
+    /** Returns the name of the Countersign program that the object belongs to, from its component label. */
     String component() {
         return tree.at("/metadata/labels").path("app.kubernetes.io/component").asText();
     }

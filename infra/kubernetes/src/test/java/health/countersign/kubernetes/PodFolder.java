@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The files that a program finds in {@code /etc/countersign}, assembled from the objects of a release as a node would
- * do.
+ * Recreates the files that a pod finds in {@code /etc/countersign}. It assembles them from the rendered objects of a
+ * Helm release, as a Kubernetes node would.
  */
 record PodFolder(KubernetesObject program, List<KubernetesObject> release) {
     static final String MOUNT_PATH = "/etc/countersign/";

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Forwards local ports to Kubernetes Services. Because kubectl always forwards to a single pod, it forwards to a gate
- * pod. The gate resolves the Service for each connection, as any caller in the cluster does.
+ * Forwards local ports to Kubernetes Services through a proxy pod, because kubectl itself always forwards to a single
+ * pod. The proxy resolves the Service for each connection, as any caller in the cluster does.
  */
 record PortForwarder(ManagedProcess forward, Map<String, Integer> ports) implements AutoCloseable {
     private static final int FIRST_PORT = 8001;
@@ -37,7 +37,7 @@ record PortForwarder(ManagedProcess forward, Map<String, Integer> ports) impleme
             ports.put(services.get(i), free.get(i));
             pairs.append(" %d:%d".formatted(free.get(i), FIRST_PORT + i));
         }
-        // Run it in a loop, because kubectl exits when a connection breaks.
+        // Run kubectl in a loop, because it exits when a connection breaks.
         String command = "while :; do kubectl --namespace %s port-forward deployment/gate%s; sleep 0.2; done"
                 .formatted(cluster.namespace(), pairs);
         ManagedProcess forward =

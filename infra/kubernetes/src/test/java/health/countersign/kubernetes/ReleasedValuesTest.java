@@ -25,7 +25,10 @@ class ReleasedValuesTest {
         ReleasedApiBaseline.check("chart-values.txt", values);
     }
 
-    /** Adds the values that the schema allows under the path. A list counts as one value. */
+    /**
+     * Collects the paths of the Helm values that the JSON schema allows under the given path. A list counts as one
+     * value.
+     */
     private void add(String path, JsonNode node) {
         JsonNode resolved =
                 node.has("$ref") ? schema.at(node.path("$ref").asText().substring(1)) : node;

@@ -8,7 +8,7 @@ import health.countersign.processes.MissingProgramException;
 import health.countersign.processes.ProcessFailedException;
 import picocli.CommandLine;
 
-/** Entry point of the {@code countersign} program with the lab commands added. */
+/** Entry point of the {@code countersign} program with the demo and test commands added. */
 public final class LabMain {
     private LabMain() {}
 
@@ -16,7 +16,7 @@ public final class LabMain {
         CountersignMain.run(LabMain::commandLine, arguments);
     }
 
-    /** Returns the product's command line, extended with the lab commands. */
+    /** Returns the production command line, extended with the demo and test commands. */
     public static CommandLine commandLine() {
         return CountersignMain.commandLine(new LabRootCommand())
                 .setExecutionExceptionHandler(

@@ -1,5 +1,5 @@
 /**
- * The program as it runs from a checkout or the archive: the product, plus a single-machine consortium for trying it
- * out.
+ * The evaluation build, which runs from a source checkout or the release archive. It contains the product, plus a
+ * single-machine consortium for trying it out.
  */
 package health.countersign.lab;

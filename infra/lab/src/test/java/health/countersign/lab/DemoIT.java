@@ -35,7 +35,10 @@ import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the demo with one patient whose every string is a canary, scans for leaks, and then rebuilds a read model. */
+/**
+ * Runs the demo with one patient whose strings are all canaries (unique marker values), and scans for leaks of them. It
+ * then deletes one organization's database and checks that it is rebuilt.
+ */
 @LongRunning
 class DemoIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -77,8 +80,8 @@ class DemoIT {
         try (LocalConsortium local = ConsortiumFixtures.startLocal(files);
                 DemoSession session = new DemoSession(files)) {
             assertThat(local.addresses().services()).containsKey(HOSPITAL);
-            // A rebuilt read model has the ledger data immediately. Contents arrive later from the event log, and are
-            // reported as missing until then.
+            // Wait for the rebuilt database to fill. It has the ledger data immediately, but the contents of changes
+            // arrive later from Kafka and are reported as missing until then.
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(cards(session.clients())).isEqualTo(before));
             assertThat(foundByBrowser(session.clients())).isNotEmpty().isEqualTo(foundByAuditor(session.clients()));
@@ -120,8 +123,8 @@ class DemoIT {
     }
 
     /**
-     * Returns each card and its history as one organization reports them. Timestamps are zeroed, because a resent event
-     * has several.
+     * Returns each card and its history as one organization reports them. Timestamps are zeroed, because an event that
+     * was resent has a different timestamp in each copy.
      */
     private static Map<String, JsonObject> cards(ConsortiumClients clients) {
         Map<String, JsonObject> cards = new TreeMap<>();

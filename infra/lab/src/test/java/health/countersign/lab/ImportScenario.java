@@ -65,7 +65,10 @@ record ImportScenario(String title, List<Line> lines) {
                 .toList();
     }
 
-    /** Splits the scenario into consecutive nightly imports. The last one states the expected content of the cards. */
+    /**
+     * Splits the scenario at each {@code then} line into imports that run one after another. The last import states the
+     * expected content of the cards.
+     */
     List<ImportScenario> nights() {
         List<ImportScenario> nights = new ArrayList<>(List.of(new ImportScenario(title, new ArrayList<>())));
         for (Line line : lines) {

@@ -47,8 +47,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests {@code topics create --rights} on a broker that requires client certificates, while one member joins and
- * another is expelled.
+ * Tests the ACLs that {@code topics create --rights} grants while one member joins and another is expelled. The broker
+ * requires client certificates.
  */
 @LongRunning
 class KafkaAclsIT {

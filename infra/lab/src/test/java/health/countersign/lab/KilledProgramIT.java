@@ -63,7 +63,8 @@ class KilledProgramIT {
             requireAmended(demoSession);
             EventStream stream = follow(files, demoSession, "start", before);
             killedCard = openAndCommit(demoSession.clients());
-            // The stream may report a commit before this organization's read model has applied it.
+            // Wait for the card, because the stream may report a commit before this organization's database has applied
+            // it.
             cardBefore =
                     until(() -> card(demoSession.clients(), killedCard), card -> !card.contains("\"unconfirmed\":[{"));
             IntStream.range(0, CARDS).forEach(card -> load(demoSession.clients()));
@@ -141,7 +142,10 @@ class KilledProgramIT {
                 .map(AcceptedChange::of);
     }
 
-    /** Opens a card and submits changes to it, each after the previous acknowledgment, without waiting for commits. */
+    /**
+     * Creates a card and submits changes to it. Each change is sent once the previous one is acknowledged, without
+     * waiting for its commit.
+     */
     private void load(ConsortiumClients clients) {
         open(clients).onSuccess(opened -> {
             acknowledged.put(opened.change(), opened.card());
@@ -222,7 +226,7 @@ class KilledProgramIT {
         }
     }
 
-    /** Asserts that the first start applied the first amendment. */
+    /** Asserts that the first start updated the consortium document to version 2. */
     private static void requireAmended(DemoSession demoSession) throws Exception {
         assertThat(demoSession.listenAsAuthors().version().version()).isEqualTo(2);
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Tests the lab's command line. Its help texts must pass the same checks as the product's. */
+/** Tests the command line of the evaluation build. Its help texts must pass the same checks as the product's. */
 class LabMainTest extends HelpTextTest {
 
     @Override

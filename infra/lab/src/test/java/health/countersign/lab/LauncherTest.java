@@ -19,7 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the archive's {@code bin/countersign} with a fake {@code java} that only prints its arguments. */
+/**
+ * Tests the release archive's {@code bin/countersign} script with a fake {@code java} that only prints its arguments.
+ */
 class LauncherTest {
     private static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
 
@@ -147,7 +149,11 @@ class LauncherTest {
         return fakeJava(folder, version, ":");
     }
 
-    /** @param beforeArchive a shell command that the fake runs before it creates the class data sharing archive */
+    /**
+     * Writes a fake {@code java} script that prints its arguments.
+     *
+     * @param beforeArchive a shell command that the script runs before it creates the class data sharing archive
+     */
     private static Path fakeJava(Path folder, String version, String beforeArchive) throws IOException {
         return writeScript(folder.resolve("java"), """
                 #!/usr/bin/env bash

@@ -48,7 +48,8 @@ class ManyOrganizationsIT {
             String card = await(ConsortiumFixtures.open(
                             clients, AUTHOR, UUID.randomUUID().toString()))
                     .card();
-            // A service that has applied the amendment has also processed everything before it on the lane.
+            // Apply an amendment (an update of the consortium document) as a barrier: a service that has seen it has
+            // also processed all earlier changes on the lane.
             FirstAmendment.apply(files);
 
             eventually(() -> assertThat(local.addresses().services().keySet())

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a newly started consortium: where its tokens are valid, and the pack of a real card. */
+/**
+ * Tests a newly started consortium: which services accept its access tokens, and the pack that it exports for a card.
+ */
 class NewConsortiumIT {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
     private static final OrganizationId INSURER = new OrganizationId("insurer");

@@ -17,8 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A third-party Maven project, generated from the client's README. Its own local repository holds the client as if it
- * were installed. All other artifacts come from this build's repository, and none from the network.
+ * A standalone Maven project, generated from the example in the Java client's README. Its own local repository holds
+ * the client as if it were installed. All other artifacts come from this build's repository, and none from the network.
  */
 record PartnerProject(Path directory) {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();

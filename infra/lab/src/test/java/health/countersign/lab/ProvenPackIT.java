@@ -32,10 +32,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Verifies a pack from a chain of four real validators after the validators and all their data are gone. */
+/**
+ * Tests that a pack exported from four real ledger nodes still verifies after the nodes and all their data are gone.
+ */
 @LongRunning
 class ProvenPackIT {
-    /** The system property that names where to copy the pack, for tests that run without validators. */
+    /**
+     * The system property that names where to save a copy of the pack, for use by tests that run without ledger nodes.
+     */
     private static final String RECORD_PROPERTY = "countersign.record";
 
     private final PackFixture fixture = new PackFixture("laptop", 7);

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that the records page answers typical questions after the demo, each for the kind of user who would ask it. */
+/**
+ * Tests that the patient record web page answers typical questions about the demo data, each for the kind of user who
+ * would ask it.
+ */
 @LongRunning
 class RecordQuestionsIT {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
@@ -140,7 +143,10 @@ class RecordQuestionsIT {
         assertThat(page.locator(".person")).isVisible();
     }
 
-    /** Opens the record that the demo's attacks targeted: among the invented records, the one with a payment. */
+    /**
+     * Shows, in the browser, the card that the demo's attacks targeted. It is the only card with a payment, apart from
+     * the sample patient's.
+     */
     private void openAttackedRecord(OrganizationId organization) throws Exception {
         String victim = null;
         try (DemoSession demoSession = new DemoSession(consortium.files())) {

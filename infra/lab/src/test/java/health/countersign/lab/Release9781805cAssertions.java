@@ -162,7 +162,10 @@ record Release9781805cAssertions(ConsortiumFiles files, ConsortiumClients client
         eventually(() -> assertThat(text(CLINIC, "/v1/cards/" + WEIGHED_CARD)).contains("after-upgrade"));
     }
 
-    /** Verifies a pack with both verifiers, which must agree. */
+    /**
+     * Verifies a pack with the product's verifier and the independent verifier, asserts that they agree, and returns
+     * their output.
+     */
     private List<String> verdict(Path pack) throws Exception {
         List<String> verdict = CommandResult.runIn(
                         files,

@@ -137,8 +137,8 @@ class ReleasedDataIT {
     }
 
     /**
-     * Recreates the state that release 9781805c stored after a truncated read of an intact file. The upgrade must
-     * repair it.
+     * Marks an intact attachment as unreadable in the database, as release 9781805c did after a truncated read. The
+     * upgrade must repair this state.
      */
     private static void markAttachmentUnreadable(Path organization) throws SQLException {
         try (Connection view = DriverManager.getConnection("jdbc:sqlite:" + organization.resolve("view/view.db"));
@@ -160,8 +160,8 @@ class ReleasedDataIT {
     }
 
     /**
-     * Has the hospital draft an amendment and the required members agree, then waits until it takes effect on every
-     * lane.
+     * Amends the consortium document: the hospital proposes the new version and the required members sign it. Then
+     * waits until it takes effect on every lane.
      */
     private static void amend(LocalConsortium local, ConsortiumFiles files, String... options) {
         long next = versions(files).get(0) + 1;
@@ -177,7 +177,7 @@ class ReleasedDataIT {
         eventually(() -> assertThat(versions(files)).containsOnly(next));
     }
 
-    /** Returns the consortium version of each lane, as the hospital reports it. */
+    /** Returns the version of the consortium document in force on each lane, as the hospital reports it. */
     private static List<Long> versions(ConsortiumFiles files) {
         return new JsonObject(String.join("", run(files, "status", "--json")))
                 .getJsonArray("lanes").stream()

@@ -83,7 +83,10 @@ class ReleasedSettingsTest {
         return description.startsWith(SettingsKeys.REQUIRED) || !now.startsWith(SettingsKeys.REQUIRED);
     }
 
-    /** Returns whether a setting is new and required. Settings in a new, optional group do not count. */
+    /**
+     * Returns whether a setting is required now but did not exist in the release. Settings inside a new, optional group
+     * of settings are ignored.
+     */
     private boolean isNewlyRequired(String key, Set<String> released) {
         String now = current.get(key);
         String program = key.substring(0, key.indexOf(' ') + 1);

@@ -35,7 +35,7 @@ class ReplicatedProgramsIT {
     @TempDir
     private Path directory;
 
-    /** A process as the command lists it. */
+    /** A process as listed in the output of {@code countersign up}. */
     private record Program(String api, ProcessHandle process) {}
 
     @Test
@@ -100,7 +100,8 @@ class ReplicatedProgramsIT {
     }
 
     /**
-     * Opens a card through this replica of the service. Returns the exit code, which is 0 if the change is committed.
+     * Creates a card through the given replica of the service. Returns the exit code, which is 0 if the change is
+     * committed.
      */
     private int submit(Program service) throws IOException {
         Path patient = Files.write(

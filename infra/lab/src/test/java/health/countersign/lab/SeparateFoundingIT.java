@@ -101,8 +101,8 @@ class SeparateFoundingIT {
     }
 
     /**
-     * Returns the lab's access log as the patient sees it. The ward's service fetches it from the lab's service, using
-     * the address and token keys in the member files.
+     * Returns the laboratory's log of who read the card, as the patient sees it. The ward's service fetches the log
+     * from the laboratory's service, using the address and token keys that the members exchanged at founding.
      */
     private String labAccessLog(String patient, String card) throws IOException, InterruptedException {
         String token = LocalIssuer.loadOrCreate(

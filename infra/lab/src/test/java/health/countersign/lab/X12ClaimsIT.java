@@ -344,7 +344,7 @@ class X12ClaimsIT {
         return patient(author, number, birthDate, "Example", "Ann");
     }
 
-    /** Writes a Patient whose resource id is specific to its author, and returns the id. */
+    /** Submits a Patient whose resource id includes the name of the submitting organization, and returns that id. */
     private static String patient(String author, String number, String birthDate, String family, String given) {
         return write(author, "Patient", number.replace("MRN", author + "-" + given), """
                 "identifier": [{"system": "https://%s.example/mrn", "value": "%s"}], "birthDate": "%s",
@@ -353,7 +353,11 @@ class X12ClaimsIT {
                         author, number, birthDate, family, given));
     }
 
-    /** @param period a start time, or {@code start/end} */
+    /**
+     * Submits a finished Encounter for the patient.
+     *
+     * @param period a start time, or {@code start/end}
+     */
     private static String visit(String author, String patient, String period, String provider) {
         String id = "v" + UUID.randomUUID().toString().substring(0, 8);
         String[] times = period.split("/", -1);

@@ -34,12 +34,12 @@ record ClientKit(Path interpreter, Path packages, Path scripts) {
     private static final String PYTHON = "clients in Python need Python 3.10 or newer with its venv module "
             + "(Debian 12: apt-get install python3 python3-venv)";
 
-    /** Returns the kit with the clients from npm. */
+    /** Returns a script runner with the JavaScript clients from npm. */
     static ClientKit javascript() {
         return javascript("javascript");
     }
 
-    /** Returns a kit with the npm packages that the scripts in this folder need. */
+    /** Returns a script runner with the npm packages that the scripts in the given folder need. */
     static ClientKit javascript(String folder) {
         Path node = ExternalDependency.require(() -> ExecutableLocator.require("node", NODE));
         Path npm = ExternalDependency.require(() -> ExecutableLocator.require("npm", NODE));
@@ -55,7 +55,7 @@ record ClientKit(Path interpreter, Path packages, Path scripts) {
         return new ClientKit(node, packages, scripts);
     }
 
-    /** Returns the kit with the clients from PyPI. */
+    /** Returns a script runner with the Python clients from PyPI. */
     static ClientKit python() {
         Path python = ExternalDependency.require(() -> ExecutableLocator.require("python3", PYTHON));
         requireSuccess(
@@ -91,8 +91,8 @@ record ClientKit(Path interpreter, Path packages, Path scripts) {
     }
 
     /**
-     * Returns the folder with the packages that the files pin, and installs them if needed. Concurrent processes wait
-     * while one of them installs.
+     * Installs the packages that the given lock files pin, unless they are cached, and returns their folder. Concurrent
+     * processes wait while one of them installs.
      */
     private static Path ensureInstalled(
             Path scripts, List<String> pins, Path interpreter, List<List<String>> commands) {

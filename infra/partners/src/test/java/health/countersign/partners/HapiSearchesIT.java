@@ -121,7 +121,10 @@ class HapiSearchesIT {
         assertThat(counted.getEntry()).isEmpty();
     }
 
-    /** Half past midnight in Paris summer time is on the previous day in UTC. */
+    /**
+     * Checks that a search date without a time zone is read as UTC. The test data's 00:30 in Paris summer time falls on
+     * the previous day in UTC.
+     */
     @Test
     void aDateWithoutAZoneIsInUtc() {
         String pulse = "&code=8867-4&date=";

@@ -75,7 +75,10 @@ class KeycloakIT {
         realm.addPageClient(service);
     }
 
-    /** The organizations are shared with other test classes, which run without Keycloak. */
+    /**
+     * Restarts the hospital without Keycloak as a token issuer, because other test classes share it and run without
+     * Keycloak.
+     */
     @AfterAll
     static void removeIssuer(Organizations organizations) throws IOException {
         organizations.stop(HOSPITAL);

@@ -7,7 +7,10 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A realm that is set up by the Keycloak steps of docs/how-to/authentication.md. Change both together. */
+/**
+ * A Keycloak realm that is set up by following the steps in docs/how-to/authentication.md. Keep this class and that
+ * page in sync.
+ */
 final class KeycloakRealm {
     static final String NAME = "care";
     /** The password of every user, and the secret of every confidential client. */
@@ -18,7 +21,7 @@ final class KeycloakRealm {
 
     private final KeycloakServer server;
 
-    /** Creates the realm with its roles and client scopes (steps 1 and 2). */
+    /** Creates the realm with its roles and client scopes (Keycloak steps 1 and 2 in docs/how-to/authentication.md). */
     KeycloakRealm(KeycloakServer server) {
         this.server = server;
         server.post("", json("{realm: ?, enabled: true}", NAME));
@@ -28,7 +31,10 @@ final class KeycloakRealm {
         }
     }
 
-    /** Adds a user, and a group of the same name that has these roles (step 3). */
+    /**
+     * Adds a user, and a group of the same name that has these roles (Keycloak step 3 in
+     * docs/how-to/authentication.md).
+     */
     void addUser(String name, String... roles) {
         String group = server.post(PATH + "/groups", JsonObject.of("name", name));
         Stream.of(roles).forEach(role -> assignRole("/groups/" + group + "/role-mappings", role));
@@ -38,7 +44,9 @@ final class KeycloakRealm {
                 """, name, name + "@hospital-a.example", name, SECRET));
     }
 
-    /** Adds the client of the record page (steps 4 to 6). */
+    /**
+     * Adds the OAuth client of the patient record web page (Keycloak steps 4 to 6 in docs/how-to/authentication.md).
+     */
     void addPageClient(String origin) {
         String page = origin + "/record/";
         addClient(json("""

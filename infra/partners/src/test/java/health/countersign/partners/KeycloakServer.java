@@ -54,7 +54,7 @@ final class KeycloakServer implements AutoCloseable {
 
     private static Path install(Path directory) {
         Path maven = ExternalDependency.require(() -> ExecutableLocator.require("mvn", "apt-get install maven"));
-        // In the project's directory, Maven uses the plugin version that the build pins.
+        // Run Maven in the project's directory, so that it uses the plugin version that the build pins.
         CommandRunner.run(
                 Path.of("").toAbsolutePath(),
                 maven.toString(),

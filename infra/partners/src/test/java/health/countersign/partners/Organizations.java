@@ -66,7 +66,10 @@ final class Organizations implements AutoCloseable {
         this.files = new ConsortiumFiles(directory);
     }
 
-    /** Founds a consortium in the directory, starts all its components, and applies its first amendment. */
+    /**
+     * Creates a consortium in the directory, starts all its components, and applies the first amendment (update) of its
+     * consortium document.
+     */
     static Organizations start(Vertx vertx, ReverseProxy proxy, Path directory) throws IOException {
         Organizations organizations = new Organizations(vertx, proxy, directory);
         organizations.start();

@@ -11,7 +11,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 record RawFhirClient(Organizations organizations, String organization) {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
-    /** @param path a path relative to the FHIR base URL, or an absolute URL */
+    /**
+     * Sends a GET request and returns the response with its raw body.
+     *
+     * @param path a path relative to the FHIR base URL, or an absolute URL
+     */
     HttpResponse<byte[]> get(String path) {
         return send(request(path).GET());
     }

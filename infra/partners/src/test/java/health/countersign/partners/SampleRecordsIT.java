@@ -61,7 +61,7 @@ class SampleRecordsIT {
     }
 
     /**
-     * Uses patients other than the bundled ones. Of the five samples, these two cover what the bundled ones lack:
+     * Checks that two longer Synthea records read back unchanged. They cover what the built-in sample patients lack:
      * allergies, and more entries in one section than fit in a change.
      */
     @LongRunning

@@ -15,8 +15,9 @@ import java.util.Optional;
 import org.apache.commons.io.file.PathUtils;
 
 /**
- * A server's data directory, which is {@code data} inside the server's directory. If we run as root and the server's
- * account cannot access that location, it is a symbolic link to a directory under {@code /var/tmp}.
+ * Creates and locates a PostgreSQL server's data directory, which is {@code data} inside the server's directory. When
+ * we run as root, the server's account may be unable to access that location. In that case, {@code data} is a symbolic
+ * link to a directory under {@code /var/tmp}.
  */
 record DataDirectory(Path directory) {
     private static final Path FALLBACK_DIRECTORY = Path.of("/var/tmp");
@@ -44,7 +45,7 @@ record DataDirectory(Path directory) {
             throw new FileAlreadyExistsException(
                     link().toString(),
                     null,
-                    "PG_VERSION or %s is missing; restore it, or move this data directory elsewhere"
+                    ("the PostgreSQL data directory is unusable, because PG_VERSION or %s is missing;" + " restore the file, or move the directory elsewhere")
                             .formatted(passwordFile()));
         }
         Files.createDirectories(directory);
@@ -78,7 +79,8 @@ record DataDirectory(Path directory) {
 
     private static void initialize(Path data, PostgresPrograms programs, OsUser account, String secret)
             throws IOException {
-        // The server's account can open neither our files nor our end of a pipe.
+        // Pass the password in a temporary file that the server's account owns. That account can read neither our files
+        // nor a pipe from us.
         Path readable = Files.createTempFile(FALLBACK_DIRECTORY, "countersign-postgres-", ".password");
         try {
             account.takeOwnership(readable);

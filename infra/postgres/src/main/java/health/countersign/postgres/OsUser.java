@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The operating system account that runs the server. It is the current user unless that is root, which PostgreSQL
- * refuses.
+ * The operating system account that runs the PostgreSQL server. It is the current user, or {@code postgres} if the
+ * current user is root, because PostgreSQL refuses to run as root.
  */
 record OsUser(Optional<UserPrincipal> other) {
     private static final String POSTGRES = "postgres";
@@ -48,7 +48,8 @@ record OsUser(Optional<UserPrincipal> other) {
         command.add(ExecutableLocator.require("setpriv", "apt-get install util-linux")
                 .toString());
         command.addAll(List.of("--reuid=" + POSTGRES, "--regid=" + POSTGRES, "--clear-groups", "--"));
-        // PostgreSQL's programs must be able to return to their initial working directory.
+        // Start in the root directory, which every account can access. PostgreSQL's programs must be able to return to
+        // their initial working directory.
         command.addAll(List.of(
                 ExecutableLocator.require("env", "apt-get install coreutils").toString(), "--chdir=/"));
         command.addAll(arguments);

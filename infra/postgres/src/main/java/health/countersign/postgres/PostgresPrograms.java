@@ -24,10 +24,10 @@ record PostgresPrograms(Path directory) {
     private static final String MISSING_MESSAGE = "PostgreSQL is not installed; run: apt-get install postgresql";
 
     /**
-     * Returns the programs on the {@code PATH}, or else the newest Debian installation, which is not on the {@code
-     * PATH}.
+     * Finds PostgreSQL's executables on the {@code PATH}. Falls back to the newest version under {@code
+     * /usr/lib/postgresql}, which Debian does not put on the {@code PATH}.
      *
-     * @throws MissingProgramException if there are none
+     * @throws MissingProgramException if PostgreSQL is not installed
      */
     static PostgresPrograms require() {
         return onPath().or(PostgresPrograms::debian).orElseThrow(() -> new MissingProgramException(MISSING_MESSAGE));

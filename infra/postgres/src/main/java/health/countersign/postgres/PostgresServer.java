@@ -209,7 +209,7 @@ public final class PostgresServer {
         try {
             CompletableFuture.allOf(exits).get(REAP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException notReaped) {
-            // The processes are dead even if they have not been reaped.
+            // Stop waiting. The killed processes are dead, even if their parent has not reaped them yet.
             return;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -219,7 +219,7 @@ public final class PostgresServer {
     /** Suspends the server. Connections stay open but get no response. */
     public void pause() {
         signal("-STOP", Stream.of(process.pid()));
-        // List the backends only now, when the suspended server cannot start more.
+        // List the server's child processes only after suspending it, so that it cannot start new ones.
         signal("-STOP", backends().stream().map(ProcessHandle::pid));
     }
 
@@ -248,7 +248,7 @@ public final class PostgresServer {
         try {
             CommandRunner.run(PostgresPrograms.WORKING_DIRECTORY, arguments.toArray(String[]::new));
         } catch (ProcessFailedException alreadyExited) {
-            // One process had already exited. The others received the signal.
+            // Ignore the failure: one process had already exited, and kill still signals the others.
             return;
         }
     }

@@ -17,8 +17,8 @@ import java.util.concurrent.ThreadLocalRandom;
 /** Allocates free loopback ports for programs that need their port in advance. */
 public final class FreePorts {
     /**
-     * The start of the port range. The range lies below the ephemeral ports, which an outgoing connection could take
-     * before the program starts.
+     * The lowest port that is allocated. The range lies below the ephemeral ports, so that an outgoing connection
+     * cannot take a port before its server starts.
      */
     private static final int FIRST = 20_000;
 
@@ -28,8 +28,8 @@ public final class FreePorts {
     private static final Set<Integer> TRIED = new HashSet<>();
 
     /**
-     * An empty file in which a lock on byte n reserves port n until this process exits. The reservation also holds
-     * while the server for that port is starting or has been killed.
+     * The lock file through which processes reserve ports: locking byte n reserves port n until this process exits. A
+     * port therefore stays reserved while its server is starting or has been killed.
      */
     private static final Optional<FileChannel> RESERVATIONS = reservations();
 
@@ -60,7 +60,9 @@ public final class FreePorts {
         try {
             return Optional.of(FileChannel.open(
                     file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
-        } catch (IOException readOnly) { // for example in a container, which has its own ports
+        } catch (IOException readOnly) {
+            // Continue without reservations. A read-only temporary directory is typical of a container, which has its
+            // own ports.
             return Optional.empty();
         }
     }

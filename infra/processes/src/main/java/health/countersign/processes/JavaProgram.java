@@ -26,7 +26,8 @@ public final class JavaProgram {
     }
 
     /**
-     * Returns this JVM's class data sharing option, whose archive is valid for any program with the same class path.
+     * Returns this JVM's {@code -XX:SharedArchiveFile} option, if any. A child JVM can reuse that class data archive,
+     * because it has the same class path.
      */
     private static List<String> sharedArchiveOptions() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

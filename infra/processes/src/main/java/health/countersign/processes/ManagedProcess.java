@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
 
 /**
- * A detached process that outlives this JVM and leads its own process group. It is found again through a file next to
- * its log. The file holds both the process id and the start time, because ids are reused.
+ * A detached process that outlives this JVM and leads its own process group. Another JVM can find it through a PID file
+ * next to its log. That file holds the start time as well as the process id, because ids are reused.
  */
 public final class ManagedProcess {
     private static final long POLL_MILLIS = 50;

@@ -18,10 +18,10 @@ public record ProcessSpec(String name, List<String> command, Map<String, String>
         environment = Map.copyOf(environment);
         directory = directory.toAbsolutePath().normalize();
         if (name.isBlank() || name.contains("/")) {
-            throw new IllegalArgumentException("'name' must not be blank or contain '/'");
+            throw new IllegalArgumentException("a process name must not be blank or contain '/'");
         }
         if (command.isEmpty()) {
-            throw new IllegalArgumentException("'command' must not be empty");
+            throw new IllegalArgumentException("the command that starts a process must not be empty");
         }
     }
 }

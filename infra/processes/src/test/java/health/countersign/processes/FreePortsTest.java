@@ -8,7 +8,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FreePortsTest {
-    /** Enough ports that the two processes would collide if ports were chosen only at random. */
+    /**
+     * The number of ports that the other process reserves. It is large enough that purely random choices would collide.
+     */
     private static final int THEIRS = 1_000;
 
     private static final int OURS = 200;

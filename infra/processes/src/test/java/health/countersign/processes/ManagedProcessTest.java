@@ -86,7 +86,8 @@ class ManagedProcessTest {
         started.await("ticks", TIMEOUT, () -> ticks() > 0);
 
         started.pause();
-        // State D: the shell is waiting for a child that was stopped before its exec.
+        // Accept process state T (stopped), and also D: the shell may be waiting for a child that was stopped before
+        // its exec.
         started.await("stands still", TIMEOUT, () -> state().startsWith("T") || state().startsWith("D"));
         long ticks = ticks();
         started.resume();

@@ -1,5 +1,5 @@
 /**
- * The service of a billing office, which owns claims, invoices and payments. It adds the rules that care is billed once
- * and paid once. It does not depend on other services; they communicate only through the event log.
+ * The service of a billing office, which owns claims, invoices and payments. It adds review rules that prevent a
+ * treatment from being billed or paid twice. It does not depend on other services; they communicate only through Kafka.
  */
 package health.countersign.billing;

@@ -31,12 +31,12 @@ public final class CountersignMain {
         System.exit(line.execute(arguments));
     }
 
-    /** Returns a UTF-8 writer, so that records print correctly even if no locale is set. */
+    /** Returns a writer that always uses UTF-8, so that patient data prints correctly even if no locale is set. */
     private static PrintWriter writer(FileDescriptor descriptor) {
         return new PrintWriter(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
     }
 
-    /** Returns the command line with the product's commands. */
+    /** Returns the picocli command line with the production commands, without the demo and test commands. */
     public static CommandLine commandLine() {
         return commandLine(new Countersign());
     }

@@ -23,8 +23,8 @@ import java.util.Set;
  * @param auth the token issuers that the gateway trusts and, under {@code outbound}, how it obtains its own tokens for
  *     the service
  * @param mllp inbound HL7 v2 endpoints by name; a name must not change, because messages are stored under it
- * @param feeds systems that receive other organizations' committed changes as HL7 v2, by names that likewise must not
- *     change
+ * @param feeds external systems that receive other organizations' committed changes as HL7 v2, by name; these names
+ *     must not change either
  */
 public record GatewaySettings(
         ManagementSettings management,

@@ -32,7 +32,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Wires the gateway: the journal, the formats, delivery and the API. */
+/**
+ * Starts and connects the gateway's parts: the journal that stores messages, the HL7 v2 and X12 formats, message
+ * delivery and the HTTP API.
+ */
 public final class GatewayVerticle extends VerticleBase {
     private final GatewaySettings settings;
     private final ServiceContext platform;

@@ -5,9 +5,10 @@ import health.countersign.rules.RuleSettings;
 import health.countersign.rules.rule.SharedRules;
 
 /**
- * The review rules of an insurer. A claim must cite confirmed care and bill it only once, and a payment must pay a
- * known claim. Before submitting its own claim responses, the insurer applies the rules that the other members will
- * apply. It does not read the medical section and verifies care only through citations.
+ * The rules by which an insurer reviews proposed changes. A claim must refer to committed treatments and bill each only
+ * once. A payment must pay a known claim. Before submitting its own claim responses, the insurer applies the rules that
+ * the other members will apply. It cannot read the medical section, so it verifies treatments through citations
+ * (disclosed fields with a Merkle proof).
  */
 public final class InsuranceRules {
     private InsuranceRules() {}

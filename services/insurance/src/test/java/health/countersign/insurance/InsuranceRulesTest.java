@@ -22,8 +22,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the rules with a real pharmacy claim of a bundled patient. The insurer sees the prescription only through
- * citations.
+ * Tests the insurer's review rules with a real pharmacy claim of a sample patient. The insurer sees only those fields
+ * of the prescription that the hospital discloses.
  */
 class InsuranceRulesTest {
     private static final ChangeId CARE = new ChangeId("ab".repeat(32));
@@ -76,7 +76,7 @@ class InsuranceRulesTest {
                 .review(InMemoryCardState.change(entry, touches, citations), card);
     }
 
-    /** Returns the citations that the hospital discloses for the visit and the prescription. */
+    /** Returns the citations (fields disclosed to the insurer) of the visit and the prescription. */
     private static List<CitedEntry> citations() {
         return List.of(
                 EntrySummary.of(BUNDLE.at("/entry/1/resource")).cite(CARE),

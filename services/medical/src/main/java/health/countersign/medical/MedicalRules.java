@@ -8,7 +8,10 @@ import health.countersign.rules.RuleSettings;
 import health.countersign.rules.rule.SharedRules;
 import java.util.List;
 
-/** The review rules of a hospital or clinic. It reads every section, so it checks both clinical timing and billing. */
+/**
+ * The rules by which a hospital or clinic reviews proposed changes. Such an organization reads every section, so it
+ * checks both clinical dates and billing.
+ */
 public final class MedicalRules {
     private MedicalRules() {}
 

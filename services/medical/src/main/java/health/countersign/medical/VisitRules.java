@@ -14,14 +14,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Rules that check that a clinical entry begins within the visit that it references. In real data one in ten does not,
- * because results and orders come hours to weeks after the visit (infra/synthea/data.md), so these findings are only
- * remarks.
+ * Review rules that check that a clinical resource begins during the visit (Encounter) that it references. In real data
+ * one in ten does not, because results and orders come hours to weeks after the visit (infra/synthea/data.md). These
+ * rules therefore only warn and do not block a change.
  */
 final class VisitRules {
     private VisitRules() {}
 
-    /** Returns the rule that flags an entry that begins outside its visit, but within the limit for its type. */
+    /**
+     * Returns the rule that flags a resource that begins outside its visit, but no further from it than the configured
+     * limit for its resource type.
+     */
     static ReviewRule outsideVisit(RuleSettings settings) {
         return ReviewRule.perEntry(
                 "outside-visit",

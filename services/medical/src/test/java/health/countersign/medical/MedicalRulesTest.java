@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** Tests the rules with the visits and results of the last bundled patient, both unchanged and with shifted dates. */
+/**
+ * Tests the medical review rules with the visits and results of a sample patient, both unchanged and with shifted
+ * dates.
+ */
 class MedicalRulesTest {
     private static final JsonNode BUNDLE = InMemoryCardState.bundle(MedicalRulesTest.class, "visits.json");
     private static final RuleSet RULES = MedicalRules.ruleSet(RuleSettings.defaults());
@@ -145,8 +148,8 @@ class MedicalRulesTest {
     }
 
     /**
-     * Returns the codes of the remarks and asserts that there are no refusals. By default, timing is never a reason to
-     * refuse.
+     * Returns the codes of the review's warnings (remarks), and asserts that the review did not refuse the change. By
+     * default, timing is never a reason to refuse.
      */
     private static List<String> codes(ReviewVerdict verdict) {
         assertThat(verdict.refusals()).isEmpty();

@@ -2,11 +2,11 @@ package health.countersign.notification;
 
 /** The status codes with which the server closes a WebSocket. */
 enum CloseCode {
-    /** The process is stopping. Reconnect to another replica or later. */
+    /** The server is stopping. The client should reconnect, to another replica or after a delay. */
     GOING_AWAY(1001),
-    /** The subscriber has not consumed messages for too long. Resume from its cursor. */
+    /** The subscriber has not consumed messages for too long. It should reconnect and resume from its cursor. */
     SLOW(1013),
-    /** The ticket or token is missing or invalid, or the session has ended. */
+    /** The bearer token or one-time ticket is missing or invalid, or the session has ended. */
     UNAUTHENTICATED(4401),
     /** The organization is not, or no longer, a member, or its token lacks the required scope. */
     WITHDRAWN(4403),

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Builds the response of {@code GET /v1/consortium}, which a page needs to show names instead of ids. */
+/** Builds the response of {@code GET /v1/consortium}, which web pages use to show names instead of ids. */
 record ConsortiumView(ConsortiumVersions versions, Epoch epoch, MessageCatalog messages, LastActivity activity) {
 
     Map<String, Object> of(OrganizationId caller) {

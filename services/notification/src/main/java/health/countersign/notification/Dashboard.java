@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Serves the dashboard's static files from this jar. Data is available only with a token. */
+/**
+ * Serves the dashboard's static files from this jar. The files need no authentication; the data that they load requires
+ * a token.
+ */
 final class Dashboard {
     private static final List<String> FILES = List.of(
             "style.css",

@@ -9,23 +9,27 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Creates the event ids of one SSE stream, which are cursors. A browser's EventSource reconnects automatically to the
- * same URL, whose ticket is already used, and sends the last event id in a header that is not logged. If a ticket
- * opened the stream, its ids therefore also authorize a client that has both the ticket and the id to reconnect.
+ * Creates the event ids of one SSE stream. Each id is a cursor from which the stream can resume. A browser opens a
+ * stream with a one-time ticket in the URL, and its EventSource reconnects to the same URL after the ticket is used.
+ * The id of such a stream therefore also authorizes a reconnect, together with that ticket. EventSource sends the id in
+ * a header that is not logged.
  */
 record EventIds(CursorCodec cursors, OrganizationId subscriber, Optional<Ticket> ticket, Tickets tickets) {
     /**
-     * How long an id that pages can see authorizes a reconnect. It equals the maximum lifetime of a token, because a
-     * page may put such an id into a URL, which is logged.
+     * How long an event id that is visible to page scripts can authorize a reconnect. It equals the maximum lifetime of
+     * an access token, because a page may put the id into a URL, which is logged.
      */
     private static final Duration VISIBLE_ID_LIFETIME = Duration.ofMinutes(10);
 
-    /** Returns a short-lived id for an event that pages listen to. */
+    /** Returns an event id that page scripts can see. It authorizes a reconnect only for a short time. */
     String visibleId(SubscriptionPosition at) {
         return id(at, tickets.now().plus(VISIBLE_ID_LIFETIME));
     }
 
-    /** Returns an id that only the EventSource itself sees. It is valid for the whole session. */
+    /**
+     * Returns an event id that only the browser's EventSource sees, not page scripts. It authorizes a reconnect for the
+     * whole session.
+     */
     String hiddenId(SubscriptionPosition at) {
         return id(at, ticket.map(tickets::sessionEnd).orElse(Instant.MAX));
     }

@@ -77,8 +77,9 @@ final class EventsApi {
     }
 
     /**
-     * Authenticates the request. A browser's EventSource cannot send custom headers, so it presents a ticket instead of
-     * a token. On a reconnect it presents the ticket and its last event id.
+     * Authenticates the request by its bearer token or by a one-time ticket in the URL. A browser's EventSource needs
+     * the ticket because it cannot send custom headers. On a reconnect it presents the used ticket and its last event
+     * id.
      */
     void authenticate(RoutingContext context) {
         String ticket = context.request().getParam("ticket");

@@ -26,7 +26,8 @@ record NotificationApi(
     }
 
     /**
-     * Adds routes for the OpenAPI document, its HTML page and the event documents. None of them needs authentication.
+     * Adds routes for the OpenAPI document, its HTML page, the AsyncAPI document and the JSON Schemas of the events.
+     * None of them needs authentication.
      */
     static void mountPage(Router router) {
         PAGE.mount(router);

@@ -63,7 +63,10 @@ public record NotificationSettings(
         return stream.reads().orElseGet(() -> consortium.resolveSibling("reads-of-streams.jsonl"));
     }
 
-    /** Returns the path of the checkpoint file, which stores how far the event log was read. */
+    /**
+     * Returns the path of the checkpoint file, which stores the Kafka offsets from which this service resumes after a
+     * restart.
+     */
     Path checkpointFile() {
         return reads().resolveSibling("position-of-streams");
     }

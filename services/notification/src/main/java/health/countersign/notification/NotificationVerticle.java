@@ -88,7 +88,7 @@ public final class NotificationVerticle extends VerticleBase {
         pipeline = new NotificationPipeline(vertx, log, config, versions, verifier, settings.window());
         platform.health()
                 .addDisk(vertx, settings.reads().toAbsolutePath().getParent())
-                .addRequired("reader", "The notification service is not reading the event log.", pipeline::check)
+                .addRequired("reader", "The notification service is not reading events from Kafka.", pipeline::check)
                 .addOptional("log", "Kafka is unavailable or denies access to this service.", log::available);
         return Topics.create(vertx, settings.kafka(), lanes)
                 .compose(v -> Topics.ids(vertx, settings.kafka(), LifecycleTopics.TOPICS))
@@ -100,7 +100,8 @@ public final class NotificationVerticle extends VerticleBase {
     }
 
     /**
-     * Creates the cursor codec from the founding consortium document, so that an amendment does not invalidate cursors.
+     * Creates the codec for subscribers' cursors. It uses the first version of the consortium document, so that a new
+     * version does not invalidate cursors.
      */
     private CursorCodec cursors(ConsortiumConfig config, String topics) {
         ConsortiumDocument document = config.consortium().document();
@@ -168,11 +169,11 @@ public final class NotificationVerticle extends VerticleBase {
 
     private void registerGauges(Map<String, IntSupplier> connections) {
         connections.forEach((kind, count) -> Gauge.builder("countersign.notification.streams", count::getAsInt)
-                .description("open streams")
+                .description("currently connected notification streams")
                 .tag("kind", kind)
                 .register(platform.metrics()));
         Gauge.builder("countersign.notification.unattributed", pipeline::unattributed)
-                .description("events that refer to changes or batches missing from the event log")
+                .description("events that refer to a change or batch that is missing from Kafka")
                 .register(platform.metrics());
     }
 

@@ -37,7 +37,7 @@ final class SseSink implements Subscription.Sink {
     /**
      * Sends the response headers and starts the stream.
      *
-     * @param missing the ranges that the log has deleted before the start position
+     * @param missing the offset ranges that the subscriber missed because Kafka has deleted them
      */
     void begin(List<CursorExpiredException.Gap> missing) {
         started = true;
@@ -86,8 +86,8 @@ final class SseSink implements Subscription.Sink {
     }
 
     /**
-     * Sends a session-long id after visible events, so that the browser's EventSource can reconnect for as long as
-     * possible.
+     * Sends an event id that authorizes reconnects for the whole session. The ids of notifications expire sooner, so
+     * this lets the browser's EventSource reconnect for as long as possible.
      */
     void sendSessionId() {
         if (sentVisibleId && ids.ticket().isPresent() && isReady()) {
@@ -97,8 +97,8 @@ final class SseSink implements Subscription.Sink {
     }
 
     /**
-     * Returns an SSE frame with the current cursor as its id. For browsers it includes an event that pages do not
-     * listen to, because Firefox discards ids that arrive without data.
+     * Returns an SSE frame with the current cursor as its id. For browsers the frame includes a dummy event, because
+     * Firefox discards ids that arrive without data.
      */
     private String cursorFrame() {
         String id = "id: " + ids.hiddenId(subscription.position()) + "\n";

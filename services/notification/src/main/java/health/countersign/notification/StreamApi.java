@@ -56,7 +56,7 @@ final class StreamApi {
     private void checkSockets() {
         snapshot().stream()
                 .filter(socket -> !streams.accessPolicy().isMember(socket.subscriber()))
-                .forEach(socket -> socket.close(CloseCode.WITHDRAWN, "the organization has left the consortium"));
+                .forEach(socket -> socket.close(CloseCode.WITHDRAWN, "your organization has left the consortium"));
         snapshot().forEach(socket -> socket.dropIfSlow(limits.slow().toNanos()));
         sockets.removeIf(socket -> !socket.isOpen());
     }
@@ -112,7 +112,7 @@ final class StreamApi {
         if (ticket != null) {
             return tickets.redeem(ticket)
                     .map(redeemed -> Future.succeededFuture(redeemed.reader()))
-                    .orElseGet(() -> Future.failedFuture("the ticket is unknown, already used or expired"));
+                    .orElseGet(() -> Future.failedFuture("the one-time ticket is unknown, already used or expired; request a new one"));
         }
         return header != null && header.startsWith(SCHEME)
                 ? authenticator
@@ -124,7 +124,7 @@ final class StreamApi {
     private void accept(ServerWebSocket socket, SubscriberIdentity reader, MultiMap query, String address) {
         OrganizationId subscriber = reader.organization();
         if (!streams.accessPolicy().isMember(subscriber)) {
-            socket.close(CloseCode.WITHDRAWN.number(), "the organization is not a member of the consortium");
+            socket.close(CloseCode.WITHDRAWN.number(), "your organization is not a member of the consortium");
             return;
         }
         if (!reader.caller().hasScope(SubscriberIdentity.SCOPE)) {

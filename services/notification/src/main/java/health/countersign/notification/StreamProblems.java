@@ -16,11 +16,15 @@ import java.util.Set;
 
 /** Maps the failures that prevent a subscription from starting to problem responses. */
 record StreamProblems(CursorCodec cursors) {
-    /** The JSON pointers of errors in the structure of a request. All other pointers refer to a filter value. */
+    /**
+     * The JSON pointers that mark an error as one in the structure of a subscription request. Any other pointer marks
+     * an invalid filter value.
+     */
     private static final Set<String> REQUEST_POINTERS = Set.of("", "/type", "/id", "/window", "/cursor", "/filter");
 
     /**
-     * Returns the problem for a failure. For an expired cursor, it includes the oldest cursor that is still usable.
+     * Returns the RFC 9457 problem for a subscription that failed to start. For an expired cursor, it includes the
+     * oldest cursor that is still usable.
      *
      * @param progress the position at which the subscriber wanted to start
      */
@@ -36,8 +40,8 @@ record StreamProblems(CursorCodec cursors) {
     }
 
     /**
-     * Returns the cursor from which a subscriber can resume if its own cursor is too old or belongs to a log that no
-     * longer exists. Empty for any other failure.
+     * Returns the oldest usable cursor, if the subscription failed because the subscriber's cursor is too old or is for
+     * Kafka topics that were recreated. Empty for any other failure.
      */
     Optional<String> oldestCursor(Throwable failure, OrganizationId subscriber, SubscriptionPosition progress) {
         if (!(failure instanceof CursorExpiredException expired)) {
@@ -57,7 +61,7 @@ record StreamProblems(CursorCodec cursors) {
                     "This cursor was not issued for this stream. Use the cursor 'now' or 'start' instead.");
         }
         if (failure instanceof MalformedException malformed) {
-            String title = REQUEST_POINTERS.contains(malformed.pointer()) ? "Invalid request" : "Filter cannot match";
+            String title = REQUEST_POINTERS.contains(malformed.pointer()) ? "Invalid request" : "The filter can never match an event";
             return Problem.of(400, "filter-unsatisfiable", title, malformed.getMessage())
                     .with(List.of(new RequestViolation(malformed.pointer(), "filter")));
         }
@@ -65,7 +69,7 @@ record StreamProblems(CursorCodec cursors) {
             return Problems.malformed("Each message must be a single JSON object.")
                     .problem();
         }
-        return Problems.unavailable("The event log is unavailable. Try again later.")
+        return Problems.unavailable("The service cannot read events from Kafka. Try again later.")
                 .problem();
     }
 

@@ -8,7 +8,10 @@ import io.vertx.core.Handler;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 
-/** {@code POST /v1/tickets}: exchanges a bearer token for a ticket that opens one stream. */
+/**
+ * Handles {@code POST /v1/tickets}: exchanges a bearer token for a one-time ticket, with which a browser opens one
+ * notification stream.
+ */
 record TicketApi(Tickets tickets) implements Handler<RoutingContext> {
     @Override
     public void handle(RoutingContext context) {

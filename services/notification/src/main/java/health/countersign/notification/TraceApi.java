@@ -24,8 +24,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Handles {@code GET /v1/trace/{anything}}: returns the steps of one change, or of all changes in a transaction, each
- * with the organizations that were notified. Only the recent notifications that are in memory are searched.
+ * Handles {@code GET /v1/trace/{anything}}: returns the lifecycle of one change, or of all changes in a ledger
+ * transaction. Each step, such as an approval, lists the organizations that were notified. Only the recent
+ * notifications in memory are searched.
  */
 record TraceApi(SubscriptionContext streams) implements Handler<RoutingContext> {
     @Override

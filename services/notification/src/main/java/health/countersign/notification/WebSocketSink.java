@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Sends one subscription's notifications to its WebSocket, staying at most the client's window ahead of its last ack.
+ * Sends one subscription's notifications to its WebSocket. If the client has set a window, at most that many
+ * notifications may be unacknowledged.
  */
 final class WebSocketSink implements Subscription.Sink {
     private final StreamSocket socket;
@@ -48,8 +49,8 @@ final class WebSocketSink implements Subscription.Sink {
     }
 
     /**
-     * Sends an early heartbeat to signal that the subscription has caught up, because released clients know no other
-     * message for this.
+     * Signals that all past notifications have been sent. It uses a heartbeat message with a flag, because clients
+     * already in use know no other message type for this.
      */
     @Override
     public void caughtUp(SubscriptionPosition at) {
@@ -69,7 +70,7 @@ final class WebSocketSink implements Subscription.Sink {
     @Override
     public void failed(Throwable failure) {
         socket.refuse(id, StreamProblems.of(failure));
-        socket.close(CloseCode.GOING_AWAY, "the event log is unavailable; reconnect and resume from your cursor");
+        socket.close(CloseCode.GOING_AWAY, "the service cannot read events from Kafka; reconnect and resume from your cursor");
     }
 
     /** Builds a message of the given type with the subscription's cursor and sequence number. */

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Adapts the notification streams to the interface that webhooks use. */
+/** Gives the webhook package access to the subscriptions that also feed WebSocket and SSE clients. */
 record WebhookStreams(Vertx vertx, SubscriptionContext streams) implements Notifications {
     @Override
     public Future<Start> start(Subscriber subscriber, String cursor) {
@@ -127,8 +127,8 @@ record WebhookStreams(Vertx vertx, SubscriptionContext streams) implements Notif
     }
 
     /**
-     * The sink of a webhook. There is no client to choose another cursor, so it reports any range that the log has
-     * deleted and resumes after the gap.
+     * Passes a subscription's notifications to a webhook. If Kafka has deleted undelivered events, it reports the gap
+     * and resumes after it, because there is no client that could choose another cursor.
      */
     private final class WebhookSink implements Subscription.Sink, OpenStream {
         private final Subscriber subscriber;

@@ -26,7 +26,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs one service through two amendments. With the second, one member joins, one leaves and one rotates its keys. */
+/**
+ * Tests the notification service across two amendments to the consortium document. With the second, one organization
+ * joins, one leaves and one rotates its keys.
+ */
 class AmendedIT {
     private static final OrganizationId HILLTOP = new OrganizationId("hilltop");
     private static final Parties WITH_HILLTOP =

@@ -39,7 +39,10 @@ class DashboardIT {
     @AutoClose
     private static Chromium chromium;
 
-    /** The tests share one log, so each needs its own seed to get change ids that no other test has used. */
+    /**
+     * The factory for this test's events. All tests share the Kafka topics, so each uses its own seed to get unique
+     * change ids.
+     */
     private final EventFactory eventFactory = new EventFactory(fixture.members(), SEEDS.getAndIncrement());
 
     @BeforeAll

@@ -75,7 +75,10 @@ public final class EventFactory {
         return card.lane(TestMembers.LANES) == lane ? card : card(lane);
     }
 
-    /** Returns a medical proposal by Riverside for a new card in the given lane. */
+    /**
+     * Returns a proposal for the medical section of a new card in the given lane. Its author is the test hospital
+     * Riverside.
+     */
     public Proposal medical(int lane) {
         return propose(card(lane), Section.MEDICAL, TestMembers.RIVERSIDE);
     }
@@ -155,7 +158,7 @@ public final class EventFactory {
         return testMembers.members().draft(batch);
     }
 
-    /** Returns the draft with which a lane leaves the current consortium version. */
+    /** Returns the unsigned transaction that applies the amendment to a lane and starts its next epoch. */
     public UnsignedTransaction epochDraft(int lane, Amendment amendment) {
         String parent = Digest.of(new byte[] {(byte) lane, (byte) seq[lane]}).hex();
         Batch batch = new Batch(

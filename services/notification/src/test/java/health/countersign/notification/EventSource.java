@@ -58,7 +58,7 @@ final class EventSource implements AutoCloseable {
         return openCount.get();
     }
 
-    /** Returns the HTTP status that closed it permanently, or 0 while it is active. */
+    /** Returns the HTTP status that permanently closed this event source, or 0 while it is active. */
     int rejectedStatus() {
         return rejectedStatus;
     }

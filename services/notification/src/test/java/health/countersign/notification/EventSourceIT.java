@@ -102,7 +102,7 @@ class EventSourceIT {
         restart();
     }
 
-    /** Restarts the service, which also frees all stream slots. */
+    /** Restarts the service. This also closes all streams, so that none counts toward the connection limit. */
     private static void restart() {
         fixture.restart(10_000, ONE_STREAM);
     }

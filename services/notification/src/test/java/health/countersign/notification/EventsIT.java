@@ -179,7 +179,10 @@ class EventsIT {
         assertThat(forged.body()).contains("cursor-invalid");
     }
 
-    /** A well-formed value may still name something unknown, but the response then has another problem code. */
+    /**
+     * The service must reject every query value that the OpenAPI document forbids, and must not report an allowed one
+     * as malformed. An allowed value that names something unknown gets another problem code.
+     */
     @Test
     void queryValidationMatchesOpenApiDocument() throws Exception {
         List<String> disagreements = new ArrayList<>();

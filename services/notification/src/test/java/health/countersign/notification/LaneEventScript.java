@@ -33,8 +33,8 @@ public final class LaneEventScript {
     }
 
     /**
-     * Generates batches of changes, each written before the next begins. Some changes are refused, some events are
-     * duplicated, and some arrive late or are repeated at a random time.
+     * Generates the events of the given number of batches, one batch after another. Some changes are refused, some
+     * events are duplicated, and some arrive late or are repeated at a random time.
      */
     public static LaneEventScript of(TestMembers testMembers, long seed, int batches) {
         LaneEventScript script = new LaneEventScript(new EventFactory(testMembers, seed));

@@ -121,7 +121,8 @@ final class NotificationFixture implements AutoCloseable {
         NotificationVerticle next = new NotificationVerticle(
                 settings, new ServiceContext(clock, metrics, new Health(metrics)), context -> this::resolve);
         deployment = await(vertx.deployVerticle(next));
-        service = next; // assigned only now that it has a port, which reconnecting clients may ask for at any time
+        // Assign the field only after deployment, because reconnecting clients may ask for its port at any time.
+        service = next;
     }
 
     /** Resolves only the host names that a test has registered. */
@@ -269,7 +270,10 @@ final class NotificationFixture implements AutoCloseable {
         return await(log.append(topic, lane, Integer.toString(lane), List.of(events)));
     }
 
-    /** Appends the amendment that leads to {@code next}, and statements that the given lanes have entered it. */
+    /**
+     * Publishes the consortium amendment that starts the epoch of {@code next}, and signed statements that the given
+     * lanes have entered that epoch.
+     */
     void enter(TestMembers next, int... lanes) {
         append(Topic.CONSORTIUM, 0, new Event.AmendmentSigned(next.amendment()));
         Arrays.stream(lanes).forEach(lane -> append(Topic.CONSORTIUM, 0, next.entered(lane)));

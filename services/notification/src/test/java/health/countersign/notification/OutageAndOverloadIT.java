@@ -32,7 +32,10 @@ class OutageAndOverloadIT {
     @AutoClose
     private static NotificationFixture fixture;
 
-    /** The tests share one log, so each needs its own seed to get change ids that no other test has used. */
+    /**
+     * The factory for this test's events. All tests share the Kafka topics, so each uses its own seed to get unique
+     * change ids.
+     */
     private final EventFactory eventFactory = new EventFactory(fixture.members(), SEEDS.getAndIncrement());
 
     @BeforeAll
@@ -91,7 +94,10 @@ class OutageAndOverloadIT {
         until(() -> fixture.websockets() == 0);
     }
 
-    /** In the recreated log, the same offsets hold different records. */
+    /**
+     * After the Kafka topics are recreated, an old cursor must be rejected, because the same offsets now hold different
+     * records.
+     */
     @Test
     void rejectsCursorOfDeletedLogAndOffersStartOfNewLog() throws Exception {
         RecordingWebSocket first = fixture.listen(TestMembers.RIVERSIDE, "?cursor=start");

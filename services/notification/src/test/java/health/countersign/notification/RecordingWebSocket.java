@@ -20,7 +20,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class RecordingWebSocket {
     private static final String EVENT = "event";
 
-    /** Keeps the client reachable, because Vert.x closes the connections of a client that is garbage collected. */
+    /**
+     * A strong reference to the client, because Vert.x closes the connections of a client that is garbage collected.
+     */
     private final WebSocketClient client;
 
     private final ClientWebSocket socket;

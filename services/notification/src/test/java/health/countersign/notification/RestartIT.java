@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 @LongRunning
 class RestartIT {
     /**
-     * The notifications of a change that two organizations approve: submitted, approved twice, decided, sealed,
-     * committed.
+     * The number of notifications for a change that two organizations approve: submitted, approved twice, decided,
+     * sealed, committed.
      */
     private static final int STEPS = 6;
 

@@ -78,7 +78,7 @@ public record TestMembers(TestEpoch members) {
         return members.amendment();
     }
 
-    /** Returns a member's signed statement that the lane has entered this version. */
+    /** Returns an organization's signed statement that the lane has entered this object's epoch. */
     public Event entered(int lane) {
         return new EpochEntered(members.witness(lane, ST_MARY));
     }

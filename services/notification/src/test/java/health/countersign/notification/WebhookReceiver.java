@@ -27,10 +27,10 @@ import java.util.function.Function;
 final class WebhookReceiver {
     static final String SECRET = "whsec_" + Base64.getEncoder().encodeToString(new byte[32]);
 
-    /** Pseudo status: send no response. */
+    /** The pseudo HTTP status that makes the receiver send no response. */
     static final int NO_RESPONSE = 0;
 
-    /** Pseudo status: close the connection. */
+    /** The pseudo HTTP status that makes the receiver close the connection. */
     static final int DISCONNECT = -1;
 
     /** One received request and the status of its response. */

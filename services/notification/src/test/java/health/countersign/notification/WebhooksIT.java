@@ -44,17 +44,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests webhooks on a real broker. Attempts never time out here, so a timeout cannot hide that an unresponsive endpoint
- * delays others.
+ * Tests webhooks on a real Kafka broker. Delivery attempts never time out here, so a test fails if an unresponsive
+ * endpoint delays the others.
  */
 class WebhooksIT {
-    /** The notifications of one change: submitted, approved twice, decided, sealed, committed. */
+    /** The number of notifications for one change: submitted, approved twice, decided, sealed, committed. */
     private static final int STEPS = 6;
 
     private static final int WINDOW = 10_000;
     private static final int BREAKS = 50;
 
-    /** The last retry comes after one hour plus up to 10% jitter. */
+    /** A time span after which the last retry is due. That retry waits one hour plus up to 10% jitter. */
     private static final Duration OVER_AN_HOUR = Duration.ofMinutes(67);
 
     private static final String TOPIC = AccessPlan.subscriptions("riverside");
@@ -121,7 +121,10 @@ class WebhooksIT {
                 .hasSize(BREAKS);
     }
 
-    /** One replica delivers live and is killed; its successor reads everything from the log. */
+    /**
+     * The replica that delivers webhooks is killed. The replica that takes over must resume from Kafka without losing
+     * or reordering events.
+     */
     @Test
     void killedReplicaCausesNoLossOrReordering() throws Exception {
         String cursor = ReconnectingSubscriber.now(fixture);
@@ -160,7 +163,10 @@ class WebhooksIT {
                 .isEqualTo(byCard(sse.events(), WebhooksIT::id));
     }
 
-    /** Submits each card's next change while the previous one is still open, and gives each a late approval. */
+    /**
+     * Publishes a series of changes for each card, submitting each one before the previous one is committed. Each
+     * change also gets a late approval.
+     */
     private static void overlappingChanges(List<CardId> cards, int each) {
         for (CardId card : cards) {
             int lane = card.lane(TestMembers.LANES);
@@ -469,8 +475,8 @@ class WebhooksIT {
     }
 
     /**
-     * Commits a change and returns the id of its last event. It waits until the service has read that event, so that a
-     * later test does not receive it as new.
+     * Commits a change and returns the id of its last event. It waits until the service has read that event, so that
+     * the next test does not receive it as new.
      */
     private static String commitChange(CardId card) {
         Proposal proposal = eventFactory.propose(card, Section.IDENTITY, TestMembers.ST_MARY);

@@ -17,7 +17,7 @@ import java.util.List;
 /**
  * The settings of the validator.
  *
- * @param consortium the file with the signed consortium document and the annex of lanes
+ * @param consortium the file with the signed consortium document and the ids of its lanes
  */
 public record ValidatorSettings(
         ManagementSettings management,
@@ -50,7 +50,7 @@ public record ValidatorSettings(
             streams = List.copyOf(streams);
             if (apis.isEmpty() || apis.size() != streams.size()) {
                 throw new IllegalArgumentException(
-                        "must have the same number of 'apis' and 'streams', and at least one of each");
+                        "must list one URL per ledger node in both 'apis' and 'streams', and at least one node");
             }
         }
 

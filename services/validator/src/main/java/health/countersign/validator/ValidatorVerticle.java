@@ -21,7 +21,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Wires the lanes' processors and the ledger writer. */
+/** Starts and connects the validator's two parts: the Kafka Streams processors of the lanes, and the ledger writer. */
 public final class ValidatorVerticle extends VerticleBase {
     private static final Logger LOG = LoggerFactory.getLogger(ValidatorVerticle.class);
     private static final int SIGNATURE_CACHE_SIZE = 100_000;
@@ -75,7 +75,7 @@ public final class ValidatorVerticle extends VerticleBase {
 
     /**
      * Starts the lane processors. Call it only after the ledger has been read; otherwise a validator that lost its lane
-     * state would treat committed changes as open.
+     * state would treat committed changes as still pending.
      */
     private void startLanes(Consortium consortium, CachingSignatureVerifier verifier, LaneMetrics metrics) {
         if (!stopped) {
@@ -91,7 +91,7 @@ public final class ValidatorVerticle extends VerticleBase {
 
     private void registerMonitoring(String firstLane) {
         Gauge.builder("countersign.validator.unknown.seconds", this::unknownSeconds)
-                .description("age of the oldest transaction whose outcome is unknown")
+                .description("age of the oldest transaction that the ledger has neither committed nor refused")
                 .register(platform.metrics());
         platform.health()
                 .addDisk(vertx, settings.streams().directory())

@@ -1,6 +1,6 @@
 /**
- * Collects verified review responses, decides proposals, drafts batches, collects batch signatures and writes assembled
- * transactions to the ledger. It is a Kafka Streams application with exactly-once processing and one processor per
- * lane. It holds no security-critical key: it can delay a change, but it cannot forge or alter one.
+ * Collects verified review responses, decides proposals, builds batches, collects batch signatures and writes the
+ * signed transactions to the ledger. It is a Kafka Streams application with exactly-once processing and one processor
+ * per lane. It holds no security-critical key: it can delay a change, but it cannot forge or alter one.
  */
 package health.countersign.validator;

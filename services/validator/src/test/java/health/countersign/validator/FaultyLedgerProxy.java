@@ -21,9 +21,9 @@ public final class FaultyLedgerProxy {
         MUTE,
         /** Posts reach the node and get a response, but all reads fail. */
         BLIND,
-        /** The next post gets 202 but is dropped. The proxy then opens. */
+        /** The next POST gets 202 but is dropped. The proxy then forwards requests normally. */
         LOSING,
-        /** The next post is refused for an invalid signature. The proxy then opens. */
+        /** The next POST is refused for an invalid signature. The proxy then forwards requests normally. */
         REFUSING
     }
 

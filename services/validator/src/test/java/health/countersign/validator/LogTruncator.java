@@ -28,9 +28,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/**
- * Makes a single-lane event log lose data immediately that it would otherwise lose through retention or by accident.
- */
+/** Deletes data from the Kafka topics of a single-lane test consortium, to simulate retention or accidental loss. */
 final class LogTruncator {
     private static final String STATE = "validator-lane-changelog";
     private static final TopicPartition LANE = new TopicPartition(STATE, 0);

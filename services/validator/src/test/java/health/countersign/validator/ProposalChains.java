@@ -19,8 +19,8 @@ final class ProposalChains {
     private ProposalChains() {}
 
     /**
-     * Returns the proposals that open a card and add the medical keys and the given number of entries, in a valid
-     * sending order.
+     * Returns the proposals that create a card, add the keys of its medical section and add the given number of
+     * resources, in a valid sending order.
      */
     static List<Proposal> card(ValidatorMembers members, int entries) {
         CardId card = CardId.random();
@@ -49,8 +49,8 @@ final class ProposalChains {
     }
 
     /**
-     * Returns two more proposals for a committed card from {@link #card}: a new entry, and the next version of the
-     * entry that {@code version} wrote.
+     * Returns two more proposals for a card that {@link #card} built and that is committed. One adds a resource; the
+     * other updates the resource that the proposal {@code version} wrote.
      */
     static List<Proposal> followUps(ValidatorMembers members, List<Proposal> card, Proposal version) {
         CardId id = card.get(0).header().card();

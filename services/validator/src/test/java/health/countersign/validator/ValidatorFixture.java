@@ -47,7 +47,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.commons.io.function.Uncheck;
 
-/** A real broker, a real ledger node behind a fault-injecting proxy, and members that approve and sign everything. */
+/**
+ * The test environment of a validator: a real Kafka broker, a real ledger node behind a fault-injecting proxy, and
+ * simulated organizations that approve and sign everything.
+ */
 final class ValidatorFixture implements AutoCloseable {
 
     final Vertx vertx = Vertx.vertx();
@@ -155,7 +158,7 @@ final class ValidatorFixture implements AutoCloseable {
         sealing = false;
     }
 
-    /** Makes the members sign all drafted batches and resume signing. */
+    /** Makes the simulated organizations sign all batches that await signatures, and every new batch from then on. */
     Future<Void> seal() {
         sealing = true;
         Future<Void> done = Future.succeededFuture();
@@ -171,8 +174,8 @@ final class ValidatorFixture implements AutoCloseable {
     }
 
     /**
-     * Makes the members sign and post a competing batch for the same head, with only the first change, bypassing the
-     * validator.
+     * Commits a competing batch at the same lane position as the given one, bypassing the validator. It contains only
+     * the given batch's first change.
      */
     void overtake(BatchDrafted drafted) {
         Batch batch = members.batch(drafted);
@@ -206,7 +209,7 @@ final class ValidatorFixture implements AutoCloseable {
         });
     }
 
-    /** Returns the transactions of a lane, starting with the genesis. */
+    /** Returns all transactions of a lane, from the first (genesis) to the latest. */
     List<Transaction> chain(int lane) {
         List<Transaction> chain = new ArrayList<>();
         Transaction tx =

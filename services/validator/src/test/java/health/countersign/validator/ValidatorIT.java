@@ -96,7 +96,10 @@ class ValidatorIT {
         }
     }
 
-    /** Another validator ran in the meantime, and the changelog no longer has the tombstones of the lane's state. */
+    /**
+     * The validator must discard its local state if, while it was down, another validator ran and Kafka removed the
+     * tombstones from the changelog.
+     */
     @Test
     void discardsLocalStateAfterTombstonesExpire() {
         try (ValidatorFixture fixture = new ValidatorFixture(directory, 1)) {

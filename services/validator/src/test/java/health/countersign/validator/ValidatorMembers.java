@@ -78,7 +78,7 @@ public final class ValidatorMembers {
         return first.context().transactions();
     }
 
-    /** Returns the genesis transaction of each lane, indexed by lane number. */
+    /** Returns the first (genesis) transaction of each lane, indexed by lane number. */
     public List<Transaction> geneses() {
         return IntStream.range(0, document().lanes())
                 .mapToObj(first.fixture()::genesis)
@@ -93,7 +93,7 @@ public final class ValidatorMembers {
         return new Touch(key(card, name), Optional.ofNullable(base));
     }
 
-    /** Returns a proposal that opens a card. */
+    /** Returns a proposal that creates a card. */
     public Proposal opening(CardId card, Instant deadline) {
         return proposal(
                 NORTH,
@@ -158,12 +158,12 @@ public final class ValidatorMembers {
         return first.seal(first.draft(batch));
     }
 
-    /** Returns a batch of lane 0 that contains this change, endorsed. */
+    /** Returns a batch of lane 0 that contains this change with the approvals that it needs. */
     public Batch batch(long seq, String parent, Proposal change) {
         return new Batch(document().version(), 0, seq, parent, 1, List.of(first.endorsed(change.header())), List.of());
     }
 
-    /** Returns the batch that a drafted transaction carries. */
+    /** Returns the batch inside the unsigned transaction of a {@code BatchDrafted} event. */
     public Batch batch(BatchDrafted drafted) {
         return draft(drafted).batch();
     }

@@ -30,7 +30,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Collects requested changes to the consortium and builds an amendment from them. */
+/**
+ * Builds an amendment (a new version of the consortium's members, keys and policies) from the edits that an
+ * administrator requests.
+ */
 public final class AmendmentBuilder {
     private final Epoch before;
     private final Map<OrganizationId, Organization> members = new TreeMap<>();
@@ -51,12 +54,14 @@ public final class AmendmentBuilder {
         chain = before.chain();
     }
 
-    /** Fails unless the consortium has adopted its first amendment, which changes nothing. */
+    /**
+     * Fails unless the consortium has adopted at least one amendment (update of its members and policies). The first
+     * amendment must be empty; it only proves that all members have upgraded.
+     */
     public void requireFirstAmendment() {
         if (before.amendment().isEmpty()) {
             throw new FoundingException(
-                    "the consortium has not adopted its first amendment, which changes nothing and proves"
-                            + " that all members have upgraded; run 'consortium amend' without options");
+                    "the consortium must first adopt an empty amendment, which proves that all members" + " have upgraded; run 'consortium amend' without options to create it");
         }
     }
 
@@ -69,7 +74,10 @@ public final class AmendmentBuilder {
         contacts.put(id, newcomer.contact());
     }
 
-    /** Removes a member, and also removes it from the partner lists of all other members. */
+    /**
+     * Removes a member. Also removes it from every other member's partners (the organizations with which that member
+     * shares new cards).
+     */
     public void remove(OrganizationId id) {
         members.remove(member(id).id());
         partners.remove(id);
@@ -77,26 +85,32 @@ public final class AmendmentBuilder {
                 others.stream().filter(other -> !other.equals(id)).toList());
     }
 
-    /** Sets the partners with which a member opens its cards after the amendment. */
+    /** Sets a member's partners: the organizations that become parties of the cards that this member creates. */
     public void partners(OrganizationId member, List<OrganizationId> others) {
         partners.put(member, List.copyOf(others));
         withPartners = true;
     }
 
-    /** Assigns the default partners to every member that could not otherwise open a card. */
+    /**
+     * Assigns default partners (organizations that share a member's new cards) to each member whose current partners
+     * are not enough to approve a new card.
+     */
     public void useDefaultPartners() {
         useDefaultPartners = true;
         withPartners = true;
     }
 
-    /** Removes all partner lists, so that every member is a party of every new card. */
+    /**
+     * Removes all partner lists, which limit who shares a member's new cards. Every member then becomes a party of
+     * every new card.
+     */
     public void clearPartners() {
         partners.clear();
         withPartners = false;
     }
 
     /**
-     * Returns a member as it would be after the amendment.
+     * Returns a member with the edits collected so far applied.
      *
      * @throws FoundingException if the organization is not a member
      */
@@ -120,7 +134,10 @@ public final class AmendmentBuilder {
         chain = Optional.of(validators);
     }
 
-    /** Sets the terms of a section. Omitted values stay unchanged. A section without terms needs all three values. */
+    /**
+     * Sets a section's writer roles, reader roles and approval policy. Omitted values stay unchanged. All three are
+     * required for a section that is not yet configured.
+     */
     public void terms(
             Section section,
             Optional<Set<Role>> writers,
@@ -128,7 +145,7 @@ public final class AmendmentBuilder {
             Optional<EndorsementPolicy> policy) {
         Optional<SectionTerms> old = Optional.ofNullable(sections.get(section));
         Supplier<FoundingException> missingTerms = () -> new FoundingException(
-                "section %s has no terms yet; specify its writers, readers and policy".formatted(section.wire()));
+                "section %s is not configured yet; specify its writers, readers and policy".formatted(section.wire()));
         sections.put(
                 section,
                 new SectionTerms(
@@ -137,7 +154,10 @@ public final class AmendmentBuilder {
                         policy.or(() -> old.map(SectionTerms::policy)).orElseThrow(missingTerms)));
     }
 
-    /** Builds the unsigned amendment. It enables all protocol features that this program supports. */
+    /**
+     * Builds the unsigned amendment (the next version of the consortium's members and policies). It enables all
+     * protocol features that this software version supports.
+     */
     public Amendment build() {
         List<String> features = Stream.concat(before.features().stream(), ProtocolFeature.supportedNames().stream())
                 .distinct()
@@ -168,7 +188,7 @@ public final class AmendmentBuilder {
             return assignment.withPartners(lists);
         } catch (IllegalArgumentException invalid) {
             throw new FoundingException(
-                    "%s. Set the partners in the same amendment with --partners or --usual-partners"
+                    ("%s. Set the partners (organizations that share a member's new cards) in the same" + " amendment with --partners or --usual-partners")
                             .formatted(invalid.getMessage()),
                     invalid);
         }
@@ -191,16 +211,16 @@ public final class AmendmentBuilder {
                     Map.of());
         } catch (IllegalArgumentException invalid) {
             throw new FoundingException(
-                    ("a policy would be invalid for the resulting members: %s."
-                                    + " Change that policy in the same amendment")
+                    ("an approval or seal policy would be invalid with the new list of members: %s." + " Change that policy in the same amendment")
                             .formatted(invalid.getMessage()),
                     invalid);
         }
     }
 
     /**
-     * Returns the batch signature policy to use if none was set. A majority of all members is adjusted to the new
-     * membership, unless there were already too many members. Any other policy stays unchanged.
+     * Returns the policy for who must seal a batch, for use if the administrator specified none. If the current policy
+     * is a majority of all members, it is recomputed for the new membership. It stays unchanged if it is any other
+     * policy, or if the consortium already has more than {@code MAX_SIGNERS} members.
      */
     private EndorsementPolicy defaultSealPolicy() {
         EndorsementPolicy old = before.document().sealPolicy();
@@ -208,7 +228,7 @@ public final class AmendmentBuilder {
                 || !old.equals(Agreement.majority(before.members()))) {
             return old;
         }
-        // New members come last, because their services are not running yet.
+        // Sort new members last as candidates for signing batches, because their services are not running yet.
         return BatchSignerDefaults.policyFor(members.values().stream()
                 .sorted(Comparator.comparing(
                         member -> before.document().organization(member.id()).isEmpty()))

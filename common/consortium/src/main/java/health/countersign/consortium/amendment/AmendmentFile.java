@@ -25,11 +25,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * An amendment with everything needed to verify it, for organizations that have no service to query. All of its content
- * is public.
+ * A file with an amendment (a new version of the consortium's members and policies) and everything needed to verify it
+ * offline. All of its content is public.
  *
- * @param history the consortium's history up to the version that the amendment follows
- * @param introduction the members' contacts; present only if an organization joins
+ * @param history the consortium's earlier versions, up to the one that the amendment replaces
+ * @param introduction the members' service addresses and token keys; present only if an organization joins
  */
 public record AmendmentFile(ConsortiumHistory history, Amendment amendment, Optional<ContactBundle> introduction) {
     private static final String KIND = "amendment";
@@ -42,8 +42,8 @@ public record AmendmentFile(ConsortiumHistory history, Amendment amendment, Opti
     }
 
     /**
-     * Reads one or more copies of an amendment file, verifies them starting from the founding document, and merges
-     * their signatures.
+     * Reads copies of one amendment file that different members have signed, and merges their signatures. Each copy is
+     * verified through all earlier versions, starting from the consortium's first.
      */
     public static AmendmentFile read(List<Path> copies, SignatureVerifier verifier) {
         AmendmentFile all = read(copies.get(0), verifier);
@@ -66,7 +66,7 @@ public record AmendmentFile(ConsortiumHistory history, Amendment amendment, Opti
             Optional<ContactBundle> introduction = fields.optionalObject(INTRODUCTION, ContactBundle::of);
             if (!introduction.stream().allMatch(each -> each.verifies(history.latest(), amendment, verifier))) {
                 throw new IllegalArgumentException(
-                        "the service addresses in the file do not have a valid signature from a member");
+                        "the members' service addresses in the amendment file are not validly signed by" + " a member; ask the sender for a new copy");
             }
             return new AmendmentFile(history, amendment, introduction);
         });
@@ -97,8 +97,9 @@ public record AmendmentFile(ConsortiumHistory history, Amendment amendment, Opti
     }
 
     /**
-     * Returns the known contacts of all members after the amendment. Contacts from amendments, which the members have
-     * signed, take precedence over the introduction.
+     * Returns the service address and token keys of each organization that is a member after the amendment, if known.
+     * Values from amendments, which the members have signed, take precedence over those that one member supplied in
+     * {@link #introduction()}.
      */
     public List<Contact> contacts() {
         Map<OrganizationId, Contact> all = new TreeMap<>();

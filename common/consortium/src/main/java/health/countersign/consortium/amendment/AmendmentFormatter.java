@@ -21,7 +21,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats the changes and the signature status of an amendment as human-readable text. */
+/**
+ * Formats an amendment (a new version of the consortium's members and policies) as human-readable text: what it
+ * changes, and who has signed it.
+ */
 public final class AmendmentFormatter {
     private final AmendmentFile file;
     private final ConsortiumDocument old;
@@ -33,7 +36,7 @@ public final class AmendmentFormatter {
         this.next = file.amendment().document();
     }
 
-    /** Returns a headline and one line for each change. */
+    /** Returns a headline, followed by one line for each difference between the current and the amended consortium. */
     public List<String> changes() {
         List<String> lines = new ArrayList<>();
         next.organizations().forEach(member -> lines.addAll(member(member)));
@@ -50,7 +53,7 @@ public final class AmendmentFormatter {
             file.amendment().chain().map(AgreementFormatter::chain).ifPresent(lines::addAll);
         }
         if (lines.isEmpty()) {
-            lines.add("Members, keys and terms are unchanged");
+            lines.add("Members, keys and terms (permissions and policies) are unchanged");
         }
         if (!file.newFeatures().isEmpty()) {
             lines.add("All services must support these new protocol features: "
@@ -65,7 +68,9 @@ public final class AmendmentFormatter {
                 .toList();
     }
 
-    /** Returns all terms that apply after the amendment, for an organization that joins. */
+    /**
+     * Returns lines that describe all members and policies after the amendment, for a joining organization to review.
+     */
     public List<String> terms() {
         List<String> lines = new ArrayList<>(List.of("Members after the amendment"));
         next.organizations()
@@ -121,8 +126,7 @@ public final class AmendmentFormatter {
             return List.of();
         }
         if (next.partners().isEmpty()) {
-            return List.of("All partner lists are removed: every member is a party to each new card that does"
-                    + " not list its own parties");
+            return List.of("All partner lists (which limit who shares a member's new cards) are removed:" + " every member is a party to each new card that does not list its own parties");
         }
         PartnerAssignment partners = new PartnerAssignment(next);
         List<String> lines = new ArrayList<>();
@@ -133,7 +137,7 @@ public final class AmendmentFormatter {
                 String instead = oldPartners.isEmpty() ? "" : ", instead of " + list(oldPartners);
                 lines.add(
                         newPartners.isEmpty()
-                                ? member.id() + " no longer has partners"
+                                ? member.id() + " no longer has partners (organizations that share the cards it" + " creates)"
                                 : "%s shares new cards with %s%s"
                                         .formatted(
                                                 member.id(),
@@ -183,8 +187,7 @@ public final class AmendmentFormatter {
         List<OrganizationId> unproven =
                 signers.stream().filter(id -> lacksOldKey(status, id, verifier)).toList();
         if (!unproven.isEmpty()) {
-            lines.add(("Signed without the old recovery key: %s. Call them to confirm that the new keys are"
-                                    + " theirs. All other members ")
+            lines.add(("Signed without the old recovery key: %s. Call these members to confirm that the new" + " keys are theirs. All other members ")
                             .formatted(list(unproven))
                     + "must sign");
         }

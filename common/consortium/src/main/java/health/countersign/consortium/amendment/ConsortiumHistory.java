@@ -13,16 +13,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A consortium's founding document and the latest epoch that its valid amendments have produced. */
+/** All versions of a consortium's members and policies, from the founding version to the latest epoch. */
 public record ConsortiumHistory(Consortium founded, Epoch latest) {
-    /** Verifies the amendments in order and returns the resulting history. */
+    /**
+     * Verifies each amendment (signed update of the consortium) against the version before it, and returns the
+     * resulting history.
+     */
     public static ConsortiumHistory of(Consortium founded, List<Amendment> amendments, SignatureVerifier verifier) {
         Epoch epoch = Epoch.first(founded);
         for (Amendment amendment : amendments) {
             if (!AmendmentSignatureCounter.isValid(epoch, amendment, verifier)) {
                 throw new FoundingException(
-                        ("the amendment after version %d is invalid or lacks the required signatures of the"
-                                        + " members of %s")
+                        ("the amendment that follows version %d of consortium %s is invalid or" + " lacks required member signatures")
                                 .formatted(
                                         epoch.version(),
                                         founded.document().version().id()));
@@ -42,7 +44,7 @@ public record ConsortiumHistory(Consortium founded, Epoch latest) {
         return new ConsortiumHistory(founded, latest.all().get((int) version - 1));
     }
 
-    /** Returns the first version in which the member has its current keys. */
+    /** Returns the number of the first consortium version that lists the member with its current keys. */
     public long keysSince(Organization member) {
         return latest.all().stream()
                 .filter(epoch -> epoch.document()

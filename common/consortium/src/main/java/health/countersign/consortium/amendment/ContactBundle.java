@@ -13,15 +13,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The addresses and token keys of the members, which one member passes to a joining organization. No consortium
- * document contains those of the founders, so that member signs them with its approval key.
+ * The service addresses and token verification keys of all members, which one member passes to a joining organization.
+ * The sending member signs the list with its approval key, because the founders' addresses and token keys are in no
+ * other signed document.
  */
 public record ContactBundle(OrganizationId by, List<Contact> contacts, Signature signature) {
     public ContactBundle {
         contacts = List.copyOf(contacts);
     }
 
-    /** Creates a signed bundle for the organizations that join with the given amendment. */
+    /** Signs a list of member addresses and token keys, for the organizations that join through the given amendment. */
     public static ContactBundle sign(
             Amendment amendment, OrganizationId by, List<Contact> contacts, SigningKey approval) {
         return new ContactBundle(by, contacts, approval.sign(statement(amendment, contacts)));

@@ -10,13 +10,17 @@ import health.countersign.ledger.UnsignedTransaction;
 import java.util.Optional;
 
 /**
- * Validates the draft of an epoch transaction before it is signed offline. Offline keys unlock every lane, so they must
- * seal only the epoch of a valid amendment.
+ * Validates the unsigned ledger transaction that starts a new epoch, before an administrator seals it with an offline
+ * recovery key. Recovery keys can unlock every lane, so they must sign only transactions that apply a valid amendment
+ * (update of the consortium).
  */
 public final class EpochDrafts {
     private EpochDrafts() {}
 
-    /** Parses a draft. Returns empty unless it is exactly the epoch transaction of this amendment on this lane. */
+    /**
+     * Parses an unsigned ledger transaction. Returns empty unless its only effect is to start the given amendment's
+     * epoch on the given lane.
+     */
     public static Optional<UnsignedTransaction> parse(
             AmendmentFile agreed, int lane, String text, SignatureVerifier verifier) {
         Epoch before = agreed.before();

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** All generations of an organization's recovery keys, loaded from the offline directory while it is available. */
+/**
+ * Signs amendments (updates of the consortium) with an organization's recovery keys, which are stored offline. It loads
+ * the current and all earlier recovery keys from a directory.
+ */
 public final class OfflineKeys {
     private final OrganizationId self;
     private final Path directory;
@@ -32,7 +35,10 @@ public final class OfflineKeys {
         this.keys = new KeyDirectory(directory, ed25519).recoveryKeys();
     }
 
-    /** Returns the recovery key that the document lists for this organization, if it is available. */
+    /**
+     * Returns the private recovery key whose public key the given consortium version lists for this organization.
+     * Returns empty if that key is not in the offline directory.
+     */
     public Optional<SigningKey> keyFor(ConsortiumDocument document) {
         return document.organization(self)
                 .flatMap(member -> keys.stream()
@@ -41,8 +47,9 @@ public final class OfflineKeys {
     }
 
     /**
-     * Signs an amendment with the organization's recovery keys from before and after the amendment. If the old key is
-     * lost, signs with the new key alone. No key is needed for a signature that is already present.
+     * Signs an amendment with this organization's offline recovery key. If the amendment rotates that key, signs with
+     * both the old and the new key, or with the new key alone if the old one is lost. A key is not needed if the file
+     * already has its signature.
      */
     public AmendmentFile sign(AmendmentFile file) {
         ConsortiumDocument old = file.before().document();
@@ -74,7 +81,8 @@ public final class OfflineKeys {
     }
 
     /**
-     * Returns whether the amendment carries the organization's signature by the recovery key that the document lists.
+     * Returns whether this organization has signed the amendment with the recovery key that the given consortium
+     * version lists for it.
      */
     public boolean hasSigned(Amendment amendment, ConsortiumDocument document) {
         byte[] bytes = amendment.signedBytes();
@@ -84,7 +92,10 @@ public final class OfflineKeys {
                                 each.organization().equals(self) && ed25519.verifies(key, bytes, each.signature())));
     }
 
-    /** Seals the draft of an epoch with the recovery key that currently locks the lane. */
+    /**
+     * Seals the unsigned ledger transaction that starts a new epoch. Uses the recovery key of the previous epoch,
+     * because the ledger still requires that key for the lane.
+     */
     public Signature seal(Epoch before, UnsignedTransaction draft) {
         return keyFor(before.document()).orElseThrow(this::missingKeyError).sign(draft.message());
     }
@@ -95,8 +106,9 @@ public final class OfflineKeys {
     }
 
     /**
-     * Creates the error for an unknown new recovery key. An attacker who holds the working keys might try to introduce
-     * a recovery key of their own.
+     * Creates the error for an amendment that gives this organization a recovery key that is not in its offline
+     * directory. An attacker who has stolen the service's keys might try to install a recovery key of their own that
+     * way.
      */
     private FoundingException unknownKeyError() {
         return new FoundingException(("the amendment gives %s a new recovery key that is not in %s;"

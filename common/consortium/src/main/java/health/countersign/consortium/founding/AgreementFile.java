@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads the founders' agreement from a file. An agreement is a consortium document without keys and signatures. */
+/**
+ * Reads the file in which the founding organizations define a new consortium: its members, sections and policies,
+ * without keys or signatures.
+ */
 public final class AgreementFile {
     private static final int MAX_LANES = 256;
 
@@ -29,7 +32,7 @@ public final class AgreementFile {
         this.file = file;
     }
 
-    /** Reads an agreement. Errors include the location in the file. */
+    /** Reads the definition of a new consortium from a file. Error messages include the location in the file. */
     public static Agreement read(Path file) {
         try {
             return new AgreementFile(file).agreement(PublicFiles.tree(file));
@@ -59,7 +62,10 @@ public final class AgreementFile {
         return agreement;
     }
 
-    /** Parses a policy here, because {@link StrictObjectReader} would not report why it is invalid. */
+    /**
+     * Parses an approval or seal policy. An error names the file, the JSON pointer and the cause, which {@link
+     * StrictObjectReader} would not report.
+     */
     private EndorsementPolicy parsePolicy(String pointer, String text) {
         try {
             return PolicyParser.parse(text);

@@ -13,11 +13,14 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Formats the draft that founders are about to sign as human-readable text. */
+/** Formats the definition of a new consortium as human-readable text, for its founders to review before they sign. */
 public final class AgreementFormatter {
     private AgreementFormatter() {}
 
-    /** Returns the lines to print on a terminal. The last line is the fingerprint. */
+    /**
+     * Returns the lines to print on a terminal. The last line has the fingerprint (hash) of the unsigned consortium
+     * definition.
+     */
     public static List<String> format(FoundingFile file) {
         ConsortiumDocument document = file.draft().document();
         List<String> lines = new ArrayList<>();
@@ -36,7 +39,7 @@ public final class AgreementFormatter {
         lines.addAll(file.draft()
                 .chain()
                 .map(AgreementFormatter::chain)
-                .orElse(List.of("The ledger provides no commit proofs")));
+                .orElse(List.of("The ledger provides no commit proofs (signed evidence that a transaction is in a block)")));
         lines.add("");
         lines.add("Fingerprint of this draft: " + file.fingerprint());
         return lines;
@@ -69,7 +72,7 @@ public final class AgreementFormatter {
         return ids.isEmpty() ? "nobody" : String.join(", ", ids);
     }
 
-    /** Formats the partner lists, which determine the parties of a new card. */
+    /** Formats each member's partners: the organizations that become parties of the cards that this member creates. */
     public static List<String> partners(ConsortiumDocument document) {
         if (document.partners().isEmpty()) {
             return List.of("Every member is a party to each new card that does not list its own parties");
@@ -82,7 +85,10 @@ public final class AgreementFormatter {
         return lines;
     }
 
-    /** Formats the partners of one member, and the sections that they cannot write and approve together. */
+    /**
+     * Formats one member's partners (the organizations that share its new cards). Also lists the sections for which
+     * this group lacks a writer or enough approvers.
+     */
     public static String partners(PartnerAssignment partners, OrganizationId member, List<OrganizationId> others) {
         String closed = partners.blockedSections(member, others).stream()
                 .map(Section::wire)
@@ -93,10 +99,13 @@ public final class AgreementFormatter {
                         : " (together they cannot write and approve these sections: %s)".formatted(closed));
     }
 
-    /** Formats the validators that commit the chain's blocks. */
+    /**
+     * Formats the public keys and voting power of the Tendermint validators (ledger nodes) that sign the ledger's
+     * blocks.
+     */
     public static List<String> chain(LedgerChain chain) {
         List<String> lines = new ArrayList<>();
-        lines.add("Blocks of the chain %s are committed by these validators:".formatted(chain.chain()));
+        lines.add("Blocks of the chain %s are committed by these validators (ledger nodes):".formatted(chain.chain()));
         chain.validators()
                 .forEach(each ->
                         lines.add("  %s, voting power %d".formatted(each.key().base64(), each.power())));
@@ -104,8 +113,8 @@ public final class AgreementFormatter {
     }
 
     /**
-     * Collapses whitespace, so that text from another organization cannot add lines to the terms that are shown for
-     * signing.
+     * Collapses all whitespace to single spaces, so that text from another organization cannot inject extra lines into
+     * a summary that is shown for signing.
      */
     public static String oneLine(String text) {
         return text.replaceAll("\\s+", " ");

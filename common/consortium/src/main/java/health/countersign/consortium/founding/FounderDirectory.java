@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IOSupplier;
 
-/** One founder's consortium directory. It contains no other organization's private keys. */
+/**
+ * The directory in which one founding organization stores its keys and the consortium files. It contains no other
+ * organization's private keys.
+ */
 public record FounderDirectory(Path directory, Ed25519 ed25519) {
     private static final String MEMBER_SUFFIX = ".member.json";
 
@@ -62,8 +65,8 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Fails if the keys exist without their member file, which may have been moved to the other founders instead of
-     * copied.
+     * Fails if this directory has keys but no member file (the file with their public keys). The user may have moved
+     * that file to another founder instead of copying it.
      */
     private void requireMemberFile() throws IOException {
         if (hasKeys() && findOwnMember().isEmpty()) {
@@ -101,17 +104,22 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
         }
     }
 
-    /** Returns the path of the founding file with this founder's signatures, which it passes on to the others. */
+    /**
+     * Returns the path of the founding file that holds this founder's signatures. The founder passes that file on to
+     * the other founders.
+     */
     public Path foundingFile() {
         return directory.resolve("founding.json");
     }
 
-    /** Fails unless the draft contains this founder exactly as in its member file. */
+    /**
+     * Fails unless the given founding file lists this founder with exactly the name, roles, keys and address in its own
+     * member file.
+     */
     public void requireNamedIn(FoundingFile file) throws IOException {
         MemberFile self = ownMember();
         if (!file.members().contains(self)) {
-            throw new FoundingException(("the draft does not include the current member file %s;"
-                            + " send it to the person who creates the draft")
+            throw new FoundingException(("the draft does not include your current member file;" + " send %s to the draft's author and ask for a new draft")
                     .formatted(directory.resolve(self.organization().id() + MEMBER_SUFFIX)));
         }
     }
@@ -137,8 +145,8 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Completes the founding by merging the given copies with the local one and storing the result in this directory.
-     * All founders must have signed. No private key is needed.
+     * Completes the founding: merges the given copies of the founding file with the local copy, and stores the
+     * resulting consortium in this directory. All founders must have signed. No private key is needed.
      */
     public FoundingFile finish(List<Path> copies) throws IOException {
         List<Path> all = new ArrayList<>(copies);

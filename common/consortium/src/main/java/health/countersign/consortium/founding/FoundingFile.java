@@ -62,7 +62,7 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
             }
             if (!agreement.founders().contains(founder)) {
                 throw new FoundingException(
-                        "the agreement does not list a founder %s with the name '%s' and the roles %s"
+                        ("a member file does not match the agreement, which lists no founder %s with the" + " name '%s' and the roles %s")
                                 .formatted(founder.id(), founder.name(), founder.roles()));
             }
         }
@@ -77,14 +77,14 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
         return members.stream().map(MemberFile::organization).toList();
     }
 
-    /** Reads one or more copies, verifies every signature in them, and merges them. */
+    /** Reads one or more copies of a founding file, verifies every signature in them, and merges them. */
     public static FoundingFile read(List<Path> copies, SignatureVerifier verifier) {
         FoundingFile all = read(copies.get(0), verifier);
         for (Path file : copies.subList(1, copies.size())) {
             FoundingFile next = read(file, verifier);
             if (!next.isCopyOf(all)) {
                 throw new FoundingException(
-                        "cannot merge %s and %s: they are not copies of the same draft".formatted(copies.get(0), file));
+                        "cannot merge the founding files %s and %s: their terms or members differ".formatted(copies.get(0), file));
             }
             all = all.merge(next);
         }
@@ -103,8 +103,8 @@ public record FoundingFile(List<MemberFile> members, ConsortiumDraft draft) {
     }
 
     /**
-     * Returns a hash of the file's terms and members, excluding the founding signatures. Founders compare it over a
-     * channel other than the one that carried the file.
+     * Returns a hash of the file's terms and members, excluding the founding signatures. To detect tampering, founders
+     * compare this hash over a second channel, such as the phone.
      */
     public String fingerprint() {
         List<Object> all = List.of(

@@ -17,12 +17,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The description of an organization that it sends to the other founders. All of its content is public.
+ * The public details that an organization sends to the other founders of a consortium.
  *
  * @param service the address at which the other services reach this organization's service
  * @param tokenKeys JSON Web Key Set for the tokens with which its service calls the others
- * @param signature by its approval key; needed because the consortium document contains neither the address nor the
- *     token keys
+ * @param signature made with the organization's approval key; needed because the consortium document contains neither
+ *     the address nor the token keys
  */
 public record MemberFile(Organization organization, URI service, Object tokenKeys, Signature signature) {
     private static final String KIND = "member";
@@ -74,12 +74,15 @@ public record MemberFile(Organization organization, URI service, Object tokenKey
         return this;
     }
 
-    /** Returns the organization as an agreement lists it. */
+    /** Returns the organization's id, name and roles, as the founding agreement lists them. */
     public Founder founder() {
         return new Founder(organization.id(), organization.name(), organization.roles());
     }
 
-    /** Returns the organization's address and token keys in the format used in amendments. */
+    /**
+     * Returns the organization's address and token keys in the format used in amendments (new versions of the
+     * consortium document).
+     */
     public Contact contact() {
         return new Contact(organization.id(), service.toString(), CanonicalJson.text(tokenKeys));
     }

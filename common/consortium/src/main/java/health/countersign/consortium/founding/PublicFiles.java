@@ -17,8 +17,8 @@ import java.util.function.Function;
 import org.apache.commons.io.input.BOMInputStream;
 
 /**
- * Reads and writes the public files that organizations send each other. Each file declares its kind. Reading tolerates
- * a file that an editor has saved again.
+ * Reads and writes the public JSON files that organizations send each other to found or amend a consortium. Each file
+ * declares its kind. A file remains readable after a text editor has saved it again.
  */
 public final class PublicFiles {
     private static final int MAX_BYTES = 16_000_000;

@@ -23,14 +23,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The terms that founders agree on before they generate keys.
+ * The terms that a consortium's founders agree on before they generate keys.
  *
  * @param id the consortium's id
  * @param lanes the number of lanes, which can never be changed
  * @param ledger the name of the ledger's chain
- * @param partners the partners with which each member opens its cards; an empty map means all members. If absent, a
- *     consortium of more than {@value #MAX_WITHOUT_PARTNERS} founders gets the {@linkplain PartnerAssignment#defaults
- *     default partners}
+ * @param partners for each member, the other members that become parties of the cards that it creates; an empty map
+ *     means all members. If absent, a consortium of more than {@value #MAX_WITHOUT_PARTNERS} founders gets the
+ *     {@linkplain PartnerAssignment#defaults default partners}
  */
 public record Agreement(
         String id,
@@ -42,15 +42,18 @@ public record Agreement(
         Optional<Map<OrganizationId, List<OrganizationId>>> partners) {
     private static final int MAX_WITHOUT_PARTNERS = 32;
     /**
-     * The maximum size of the document. The rest of an amendment's 160 KiB is reserved for the ledger's validators,
-     * addresses and token keys.
+     * The maximum size of the consortium document. An amendment (a new version of the document) may have 160 KiB; the
+     * remainder is reserved for the ledger's validators, service addresses and token keys.
      */
     private static final int MAX_BYTES = 152 * 1024;
 
     private static final int MIN_TRIAL_SIZE = 5;
     private static final int MAX_TRIAL_SIZE = 400;
     private static final String ALL_ROLES = "medical billing insurance";
-    /** Clinical changes never wait for payers. Payers may respond, but another clinician decides. */
+    /**
+     * The approval policy for clinical changes: one other medical organization must approve. Payers may respond, but a
+     * clinical change never waits for them.
+     */
     private static final String ANOTHER_CLINICIAN = "any(role:medical)";
 
     public Agreement {
@@ -59,7 +62,9 @@ public record Agreement(
         partners = partners.map(Map::copyOf);
     }
 
-    /** Creates an agreement that does not specify partners. */
+    /**
+     * Creates an agreement that does not specify partners (the members that become parties of each member's new cards).
+     */
     public Agreement(
             String id,
             List<Founder> founders,
@@ -86,8 +91,8 @@ public record Agreement(
 
     /**
      * Returns the agreement for a single-machine trial of the given size. A fifth of the organizations are billing
-     * offices, a fifth are insurers, and the rest are hospitals. Regardless of the size, five sign batches and each
-     * card has four parties.
+     * offices, a fifth are insurers, and the rest are hospitals. Regardless of the size, five organizations sign
+     * batches and each card has four parties.
      *
      * @throws IllegalArgumentException if there are fewer than 5 or more than 400 organizations
      */
@@ -156,8 +161,9 @@ public record Agreement(
     /**
      * Creates the first version of the consortium document, once the founders have keys.
      *
-     * @throws IllegalArgumentException if the founders cannot satisfy a policy, two have the same id or key, a member
-     *     could not open any card, there are too many batch signers, or the document is too large to be amended
+     * @throws IllegalArgumentException if the founders cannot satisfy a policy, two founders have the same id or key, a
+     *     member could not create any card, there are too many batch signers, or the document is too large to be
+     *     amended
      */
     public ConsortiumDocument document(List<Organization> organizations) {
         if (sections.isEmpty()) {

@@ -12,7 +12,10 @@ import java.util.Set;
 
 /** Chooses the default batch signature policy. */
 public final class BatchSignerDefaults {
-    /** The maximum number of batch signers. A lane's lock holds at most 64 keys, two for each signer. */
+    /**
+     * The maximum number of batch signers. The ledger condition that guards a lane holds at most 64 keys, and each
+     * signer has two.
+     */
     public static final int MAX_SIGNERS = 32;
 
     private static final int COMMITTEE_SIZE = 5;

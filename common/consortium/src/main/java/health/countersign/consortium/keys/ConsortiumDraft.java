@@ -22,9 +22,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * A consortium that not all founders have signed yet. Each founder signs in two rounds. The first covers the document
- * and the lanes' genesis transactions. The second covers the annex, which lists the ids of these transactions; the ids
- * depend on all first-round signatures.
+ * A new consortium that is still waiting for its founders' signatures. Each founder signs in two rounds. Round 1 covers
+ * the consortium document and the first (genesis) transaction of each lane. Round 2 covers the annex, a list of these
+ * transactions' ids. It is a separate round because the ids depend on all signatures of round 1.
  */
 public final class ConsortiumDraft {
     private static final String CHAIN = "ledger";
@@ -36,8 +36,8 @@ public final class ConsortiumDraft {
     private final Map<OrganizationId, Signature> secondRound = new TreeMap<>();
 
     /**
-     * A founder's first-round signatures: one of the document by its approval key, and one for each lane by its seal
-     * key.
+     * A founder's first-round signatures: one of the consortium document, made with its approval key, and one of each
+     * lane's first transaction, made with its seal key.
      */
     private record FirstRound(Signature document, List<Signature> lanes) {
         Object tree() {
@@ -61,9 +61,9 @@ public final class ConsortiumDraft {
     }
 
     /**
-     * Creates an unsigned draft.
+     * Creates a consortium draft that no founder has signed yet.
      *
-     * @throws IllegalArgumentException if the seal policy does not fit into a lane's lock
+     * @throws IllegalArgumentException if the seal policy does not fit into the ledger condition that guards a lane
      */
     public static ConsortiumDraft of(ConsortiumDocument document, Optional<LedgerChain> chain) {
         return new ConsortiumDraft(document, chain, new LaneTransactions(document));
@@ -205,7 +205,7 @@ public final class ConsortiumDraft {
     }
 
     /**
-     * Reads a draft strictly.
+     * Parses a consortium draft from a JSON tree and verifies its signatures. Unknown fields are rejected.
      *
      * @throws MalformedException if the tree is not a draft
      * @throws IllegalArgumentException if a signature in it is invalid
@@ -256,7 +256,7 @@ public final class ConsortiumDraft {
     private static void require(OrganizationId founder, boolean verifies) {
         if (!verifies) {
             throw new IllegalArgumentException(
-                    "a signature of %s does not match the draft's content".formatted(founder));
+                    "a signature of %s in the founding file is invalid: it does not match the file's content".formatted(founder));
         }
     }
 }

@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Founds a consortium on one machine. Generates all founders' keys, the document, the lanes' genesis transactions and
- * the annex that lists them. Founders that do not share their keys instead sign the same {@link ConsortiumDraft}, each
- * on its own machine.
+ * Founds a consortium on one machine. Generates all founders' keys, the consortium document, the first (genesis)
+ * transaction of each lane, and the signed list of these transactions. Founders that do not share their keys instead
+ * sign the same {@link ConsortiumDraft}, each on its own machine.
  *
  * @param directory the directory for the consortium file and the founders' keys
  */
@@ -107,8 +107,8 @@ public record ConsortiumFounding(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Binds the consortium to a ledger chain. Signs for all members with the keys in the directory, and writes the
-     * consortium file.
+     * Binds the consortium to one specific blockchain. Signs on behalf of all members with the keys in the directory,
+     * and writes the consortium file.
      */
     public Consortium bindToChain(Consortium consortium, LedgerChain chain) throws IOException {
         Consortium signed = signedByAll(

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 
 /**
  * The files that hold an organization's private keys, one file for each purpose. Only their owner can read them or
- * enter the directory. Keys created by rotation are appended to one additional file. Only wrapping keys are ever
- * destroyed.
+ * enter the directory. Keys created by rotation are appended to one additional file. Only wrapping keys (which decrypt
+ * wraps) are ever destroyed.
  */
 public record KeyDirectory(Path directory, Ed25519 ed25519) {
     /** The purpose of a key. Each purpose has its own key and file. */
@@ -63,7 +63,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     private static final Map<String, Object> DESTROYED = Map.of("v", 1L, "use", "wrapping", "destroyed", true);
 
     /**
-     * Generates all four keys. The recovery key is written to a separate directory, which should then be taken offline.
+     * Generates the approval, seal, recovery and wrapping keys. The recovery key is written to a separate directory,
+     * which should then be taken offline.
      *
      * @throws java.nio.file.FileAlreadyExistsException if a key already exists; keys are never overwritten
      */
@@ -84,7 +85,7 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Returns the oldest working keys whose wrapping key has not been destroyed.
+     * Returns the oldest set of approval, seal and wrapping keys whose wrapping key has not been destroyed.
      *
      * @throws MalformedException if a key file is malformed or accessible to other users
      */
@@ -94,8 +95,9 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Generates a new generation of all four keys for an amendment. The recovery key is written to a separate
-     * directory. An organization that has lost its keys starts with empty directories.
+     * Generates new approval, seal, recovery and wrapping keys, to be published in the next version of the consortium
+     * document. The recovery key is written to a separate directory. An organization that has lost its keys starts with
+     * empty directories.
      */
     public Organization.Keys rotate(Path offline) throws IOException {
         PrivateFiles.createDirectory(directory);
@@ -112,7 +114,10 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
         return new Organization.Keys(keys.get(0), keys.get(1), recovery, keys.get(2));
     }
 
-    /** Returns the working keys of all generations. The ring rereads this directory when it cannot find a key. */
+    /**
+     * Returns a key ring with all current and earlier approval, seal and wrapping keys. The ring rereads this directory
+     * when it cannot find a key.
+     */
     public KeyRing ring() throws IOException {
         return new KeyRing(
                 this::workingKeys,
@@ -120,8 +125,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
     }
 
     /**
-     * Returns the working keys, newest generation first. A generation without its wrapping key is treated as lost and
-     * is not used for signing either.
+     * Returns each generation of the approval, seal and wrapping keys, newest first. A generation without its wrapping
+     * key is treated as lost and is not used for signing either.
      */
     private List<OrganizationKeys> workingKeys() throws IOException {
         List<OrganizationKeys> all = new ArrayList<>();
@@ -189,7 +194,10 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
         SecureFileEraser.remove(directory.resolve(ROTATED_KEYS_FILE + SecureFileEraser.TEMP_SUFFIX));
     }
 
-    /** Returns the recovery keys of all generations, if this is the offline directory. */
+    /**
+     * Returns all current and earlier recovery keys, which sign new versions of the consortium document. Only the
+     * directory that is stored offline contains them.
+     */
     public List<SigningKey> recoveryKeys() throws IOException {
         List<SigningKey> keys = new ArrayList<>();
         if (Files.exists(file(KeyPurpose.RECOVERY))) {

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All private keys of an organization's service: the current ones, those that a pending amendment introduces, and
- * earlier ones. Earlier keys decrypt data that was encrypted to them until they are destroyed. Thread-safe.
+ * All private keys of an organization's service: the current keys, earlier keys, and new keys that the consortium
+ * document does not list yet. An earlier key still decrypts old data until it is destroyed. Thread-safe.
  */
 public final class KeyRing {
     private static final Logger LOG = LoggerFactory.getLogger(KeyRing.class);
@@ -27,14 +27,17 @@ public final class KeyRing {
         this.generations = source.get();
     }
 
-    /** Returns whether keys were generated for an amendment. Such keys are not in the founding document. */
+    /**
+     * Returns whether the organization has generated new keys by rotation. Such keys are not in the first version of
+     * the consortium document.
+     */
     public boolean hasRotatedKeys() {
         return rotated;
     }
 
     /**
-     * Returns the private keys for a member's public working keys, if available. Rereads the key files on a miss,
-     * because keys may have been added since startup.
+     * Returns the private keys that match a member's public approval, seal and wrapping keys, if available. Rereads the
+     * key files on a miss, because keys may have been added since startup.
      */
     public Optional<OrganizationKeys> of(Organization.Keys publicKeys) {
         return find(publicKeys).or(() -> {

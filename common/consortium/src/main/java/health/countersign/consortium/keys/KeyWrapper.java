@@ -11,7 +11,7 @@ import health.countersign.domain.Signature;
 import health.countersign.domain.Wrap;
 import health.countersign.ledger.SigningKey;
 
-/** An organization that encrypts a section's keys to its readers and signs the resulting wraps. */
+/** Encrypts a section's keys for each of its readers, and signs the resulting wraps on behalf of one organization. */
 public record KeyWrapper(ConsortiumVersion consortium, OrganizationId id, SigningKey approval) {
     private static final Bytes EMPTY = Bytes.of(new byte[0]);
     private static final Signature UNSIGNED = Signature.of(new byte[64]);

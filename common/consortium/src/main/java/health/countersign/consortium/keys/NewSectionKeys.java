@@ -19,7 +19,8 @@ public record NewSectionKeys(SectionKeys keys, List<Wrap> wraps) {
     }
 
     /**
-     * Generates a new section key and wraps it, along with the index key, for every reader among the parties.
+     * Generates a new section key. Wraps it and the index key (from which touch keys are derived) for every party that
+     * may read the section.
      *
      * @param index the section's existing index key; if empty, the first one is generated
      */

@@ -20,14 +20,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Chooses and validates the partners with which the members of a consortium open their cards. */
+/** Chooses and validates each member's partners: the other members that become parties of the cards that it creates. */
 public final class PartnerAssignment {
     private final ConsortiumDocument document;
     private final Epoch epoch;
     private final List<OrganizationId> openers;
     private final List<Section> writable;
 
-    /** Creates an assignment from the document's members and terms, ignoring its current partners. */
+    /**
+     * Creates an instance from the consortium document's members and policies. The partners (default card parties) that
+     * the document already lists are ignored.
+     */
     public PartnerAssignment(ConsortiumDocument document) {
         this.document = document;
         this.epoch = Epoch.first(document);
@@ -40,9 +43,9 @@ public final class PartnerAssignment {
     }
 
     /**
-     * Returns the default partners. Each writer of the identity section gets a few members with which every section can
-     * be written and approved. Members with the same roles are assigned round-robin, so that each gets about the same
-     * number of cards.
+     * Returns the default partners (the other parties of a new card) for each member that may create cards. Each gets a
+     * few partners, enough to write and approve every section. Members with the same roles are assigned round-robin, so
+     * that each gets about the same number of cards.
      */
     public static Map<OrganizationId, List<OrganizationId>> defaults(ConsortiumDocument document) {
         PartnerAssignment partners = new PartnerAssignment(document);
@@ -72,8 +75,9 @@ public final class PartnerAssignment {
     }
 
     /**
-     * Chooses a minimal set of partners. Adds one member of each role set per round until the set is sufficient, which
-     * it is at the latest with all members. Then removes every member that is not needed.
+     * Chooses a minimal set of partners (the other parties of a member's new cards). Each round adds one candidate from
+     * each queue, until no section lacks a writer or approvers. At worst, this adds all members. Unnecessary members
+     * are then removed.
      */
     private List<OrganizationId> minimalPartners(OrganizationId opener, List<List<OrganizationId>> queues) {
         Set<OrganizationId> chosen = document.sections().values().stream()
@@ -101,8 +105,8 @@ public final class PartnerAssignment {
     }
 
     /**
-     * Returns the sections that all members together could write and approve, but a member with the given partners
-     * cannot.
+     * Returns the sections that could not be written and approved on a card whose only parties are {@code opener} and
+     * {@code partners}. Sections that even all members together could not write are omitted.
      */
     public List<Section> blockedSections(OrganizationId opener, Collection<OrganizationId> partners) {
         Parties parties = parties(opener, partners);
@@ -114,8 +118,9 @@ public final class PartnerAssignment {
     }
 
     /**
-     * Returns the writers of the identity section that could not open any card with the given partner lists, in
-     * ascending order.
+     * Returns the members that may create cards but could not get one approved, in ascending order.
+     *
+     * @param lists each member's partners: the other parties of the cards that it creates
      */
     public List<OrganizationId> blockedOpeners(Map<OrganizationId, List<OrganizationId>> lists) {
         return openers.stream()
@@ -129,10 +134,10 @@ public final class PartnerAssignment {
     }
 
     /**
-     * Returns the document with the given partner lists, which may be in any order. An empty list is the same as no
-     * list.
+     * Returns a copy of the consortium document with the given partners (the other parties of each member's new cards).
+     * The lists may be in any order. An empty list is the same as no list.
      *
-     * @throws IllegalArgumentException if a list contains anything but other members, or a member could not open any
+     * @throws IllegalArgumentException if a list contains anything but other members, or a member could not create any
      *     card
      */
     public ConsortiumDocument withPartners(Map<OrganizationId, List<OrganizationId>> lists) {
@@ -143,7 +148,7 @@ public final class PartnerAssignment {
         List<OrganizationId> blocked = blockedOpeners(sorted);
         if (!blocked.isEmpty()) {
             throw new IllegalArgumentException(
-                    "%s could not open any card without partners that satisfy the identity section's policy (%s)"
+                    ("%s could not create any card; add partners (organizations that share its new cards)" + " that satisfy the identity section's approval policy (%s)")
                             .formatted(
                                     blocked.stream().map(OrganizationId::value).collect(Collectors.joining(", ")),
                                     document.terms(Section.IDENTITY)
@@ -168,14 +173,14 @@ public final class PartnerAssignment {
                 .findFirst()
                 .ifPresent(nonMember -> {
                     throw new IllegalArgumentException(
-                            "the partner lists include %s, which is not a consortium member".formatted(nonMember));
+                            ("%s is not a consortium member; remove it from the lists of partners" + " (organizations that share a member's new cards)").formatted(nonMember));
                 });
         if (partners.contains(member)) {
-            throw new IllegalArgumentException(member + " cannot be its own partner");
+            throw new IllegalArgumentException(member + " must not be listed among its own partners (the other organizations that share the" + " cards it creates)");
         }
         if (!partners.isEmpty() && !openers.contains(member)) {
             throw new IllegalArgumentException(
-                    member + " cannot have partners: it may not write the identity section, so it cannot open cards");
+                    member + " cannot have partners (organizations that share the cards it creates), because" + " creating a card requires write access to the identity section");
         }
     }
 }

@@ -12,7 +12,10 @@ import health.countersign.domain.Wrap;
  * @param section the key from which content keys are derived
  */
 public record SectionKeys(Bytes index, Bytes section) {
-    /** Returns the touch key of an entry or a fact. */
+    /**
+     * Returns the opaque touch key for the name of an entry or of a fact (a one-time business event, such as paying a
+     * claim).
+     */
     public TouchKey touch(String name) {
         return TouchKey.of(index.array(), name);
     }

@@ -27,10 +27,11 @@ final class SecureFileEraser {
         try (FileChannel old = FileChannel.open(real, StandardOpenOption.WRITE)) {
             remove(temporary);
             PrivateFiles.write(temporary, bytes);
-            // Root may run this on behalf of a service that runs as another user.
+            // Preserve the file's owner, because root may run this on behalf of a service that runs as another user.
             Files.setOwner(temporary, Files.getOwner(real));
             Files.move(temporary, real, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            // Otherwise the zeros could reach the disk before the rename does.
+            // Force the rename to disk first, or the zeros that overwrite the old content could reach the disk before
+            // it.
             try (FileChannel directory = FileChannel.open(real.getParent(), StandardOpenOption.READ)) {
                 directory.force(true);
             }

@@ -42,8 +42,8 @@ public final class WrappingKey {
     }
 
     /**
-     * Decrypts the key in a wrap. Returns empty if it was not encrypted to this key for the wrap's stated context, or
-     * does not match the wrap's key id.
+     * Decrypts the key in a wrap. Returns empty if the wrap was encrypted to another key or under other metadata, or if
+     * the decrypted key does not match the wrap's key id.
      */
     public Optional<byte[]> unwrap(Wrap wrap) {
         return Hpke.open(pair, info(wrap), wrap.sealed().array())

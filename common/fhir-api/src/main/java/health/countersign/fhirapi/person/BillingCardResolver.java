@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Chooses the card for billing resources of a person with several cards. A claim goes on the card of the billed care,
- * and a claim response or payment on the card of its claim. Care is thus billed only once, and nothing has to move if
- * the cards are unlinked.
+ * Chooses the card for a billing resource when a patient has several linked cards. A claim goes on the card that has
+ * the billed treatment. A claim response or payment goes on the card of its claim. A treatment is thus billed only
+ * once, and nothing has to move if the cards are unlinked.
  */
 final class BillingCardResolver {
     private static final Set<Section> BILLING_SECTIONS = Set.of(Section.BILLING, Section.INSURANCE);
@@ -35,7 +35,11 @@ final class BillingCardResolver {
     private final Map<CardId, Set<CardId>> linkedCards = new HashMap<>();
     private final Function<FhirReference, Optional<CardId>> find;
 
-    /** @param find returns the card of a reference's target */
+    /**
+     * Creates a resolver.
+     *
+     * @param find returns the card that holds a referenced entry
+     */
     BillingCardResolver(ResourceRepository resources, Function<FhirReference, Optional<CardId>> find) {
         this.resources = resources;
         this.joined = new JoinedCards(resources);
@@ -60,7 +64,8 @@ final class BillingCardResolver {
     }
 
     /**
-     * Returns the cards of the claims that a resource references, followed by the cards of the care that it references.
+     * Returns the cards of the claims that a resource references, followed by the cards of the clinical entries that it
+     * references.
      */
     private Stream<CardId> targets(JsonNode resource) {
         return Stream.concat(claims(resource), referencedCards(resource, BillingCardResolver::isCare));

@@ -20,7 +20,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The people that a resource may be about: the Patients in the same request, and those that have a card on this server.
+ * Finds a patient's card by identifier, name or contained Patient. It searches the Patients in the current request and
+ * those that have a card on this server.
  */
 public final class PatientCandidates {
     private static final String PATIENT = "Patient";
@@ -40,7 +41,7 @@ public final class PatientCandidates {
      */
     public record Candidate(JsonNode patient, CardId card, Optional<StoredResource> resource) {}
 
-    /** Adds a Patient from the same request. */
+    /** Adds a Patient from the current request to the Patients that are searched. */
     void add(Candidate candidate) {
         bundled.add(candidate);
         identifiers(candidate.patient().path("identifier"))
@@ -83,7 +84,10 @@ public final class PatientCandidates {
                         : selectCard(bundled(candidate -> PatientIdentity.isNamesake(candidate.patient(), patient))));
     }
 
-    /** Returns whether a Patient is compatible with one of the request's Patients, or the request has none. */
+    /**
+     * Returns whether a Patient could be an updated version of one of the current request's Patients. It is also true
+     * if the Patient is blank or the request has no Patients.
+     */
     boolean isCompatible(JsonNode patient) {
         return bundled.isEmpty()
                 || PatientIdentity.isBlank(patient)
@@ -106,8 +110,9 @@ public final class PatientCandidates {
     }
 
     /**
-     * Selects one card, or none if the candidates are different people. Two hospitals that register a person at the
-     * same time create two cards. Until these are linked, every member chooses the one that was committed first.
+     * Selects the oldest of the matching Patients' cards, or none if they are different people. Two hospitals that
+     * register a patient at the same time create two cards. Until these are linked, every member must choose the same
+     * one: the card that was committed first.
      */
     Optional<CardId> selectCard(List<Candidate> found) {
         List<CardId> cards = found.stream().map(Candidate::card).distinct().toList();
@@ -139,8 +144,7 @@ public final class PatientCandidates {
     }
 
     /**
-     * Returns identifiers as {@code system|value}, the format of searches. An identifier without a system starts with
-     * the bar.
+     * Formats FHIR identifiers as {@code system|value}, as in a search. Without a system, the result is {@code |value}.
      */
     public static Stream<String> identifiers(JsonNode identifiers) {
         return FieldPath.each(identifiers)

@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Rewrites the references of an entry to the canonical form that is signed. A target on the same card is referenced by
- * its id on that card. A target on another card is referenced by its consortium-wide id, with its identifier added.
+ * Rewrites the FHIR references in a resource to their canonical form before it is signed. A target on the same card is
+ * referenced by its id on that card. A target on another card is referenced by its consortium-wide id, and the target's
+ * business identifier is added.
  *
  * @param stored resolves a reference to an entry stored on this server
  * @param bundled resolves a reference to an entry of the same Bundle

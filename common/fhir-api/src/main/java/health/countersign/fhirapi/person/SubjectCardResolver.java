@@ -36,10 +36,11 @@ public final class SubjectCardResolver {
     private final BillingCardResolver cardResolver;
 
     /**
-     * Creates a resolver that searches the people with a card on this server, and the Patients that are added to it.
+     * Creates a resolver that searches the Patients stored on this server, and any that are later passed to {@code
+     * add}.
      *
      * @param resources the stored resources
-     * @param known returns the card of a reference's target
+     * @param known returns the card that holds a referenced entry
      */
     public SubjectCardResolver(ResourceRepository resources, Function<FhirReference, Optional<CardId>> known) {
         this.known = known;
@@ -57,12 +58,12 @@ public final class SubjectCardResolver {
         return SUBJECT_FIELDS.stream().anyMatch(resource::has);
     }
 
-    /** Adds a Patient from the same request. */
+    /** Adds a Patient from the current request, so that other resources of the request can be assigned to its card. */
     public void add(JsonNode patient, CardId card) {
         patientCandidates.add(new Candidate(patient, card, Optional.empty()));
     }
 
-    /** Rejects a Patient that matches none of the added Patients. */
+    /** Rejects a Patient that matches none of the Patients that were passed to {@code add}. */
     public void requireCompatible(JsonNode patient) {
         if (!patientCandidates.isCompatible(patient)) {
             throw unknown(names(patient));
@@ -78,7 +79,7 @@ public final class SubjectCardResolver {
                     409,
                     "person-ambiguous",
                     "Ambiguous patient",
-                    "The identifiers match several different existing patients. Update one of them instead.");
+                    "The Patient's identifiers match several different existing patients." + " Update the intended Patient by its id instead.");
         }
         return card;
     }
@@ -92,7 +93,10 @@ public final class SubjectCardResolver {
                 .orElseThrow(SubjectCardResolver::noPatient);
     }
 
-    /** Returns the card on which a billing resource belongs, given that its person may have several cards. */
+    /**
+     * Returns the card for a billing resource. Among a patient's linked cards, this is the one that has the referenced
+     * claim or treatment.
+     */
     public CardId ofBill(JsonNode resource, CardId card) {
         return cardResolver.card(resource, card);
     }
@@ -192,16 +196,16 @@ public final class SubjectCardResolver {
     }
 
     /**
-     * Returns whether a type denotes people. A Group counts, because it cannot be assumed to consist of a single
-     * person.
+     * Returns whether a resource type is Patient or Group. A Group is included because it may consist of several
+     * people, so it must not be assigned to one patient's card by default.
      */
     private static boolean isPerson(String type) {
         return type.equals(PATIENT) || type.equals("Group");
     }
 
     /**
-     * Resolves a contained subject. A contained Patient must match a known person with certainty, and a contained
-     * device or location has no card.
+     * Returns the card of a subject that is a contained resource. A contained Patient must match a known patient with
+     * certainty. A contained device or location has no card.
      */
     private Optional<CardId> contained(JsonNode resource, String id) {
         JsonNode target = FieldPath.contained(resource, id).orElseThrow(() -> unknown(Stream.of("#" + id)));
@@ -246,7 +250,8 @@ public final class SubjectCardResolver {
     }
 
     /**
-     * Returns the problem for an unknown patient. The names appear only in the response to the sender, never in a log.
+     * Returns the HTTP 422 error for an unknown patient. The patient's names appear only in the response to the sender,
+     * never in a log.
      */
     private static ProblemException unknown(Stream<String> names) {
         String all = names.filter(name -> !name.isBlank()).collect(Collectors.joining(", "));

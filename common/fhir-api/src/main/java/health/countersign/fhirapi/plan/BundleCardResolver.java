@@ -24,8 +24,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Finds the card of each entry of a Bundle. This is the card of the entry's subject, or else the card of the entries
- * that reference it or that it references.
+ * Finds the card of each entry of a Bundle. This is the card of the entry's subject. An entry without a subject gets
+ * the card of the entries that are linked to it by references.
  */
 public final class BundleCardResolver {
     private static final String PATIENT = "Patient";
@@ -98,7 +98,7 @@ public final class BundleCardResolver {
                 .forEach(patient -> cardResolver.add(patient, card));
     }
 
-    /** Rejects the entries that are about another person. */
+    /** Rejects the Bundle entries that are not about the patient of the given card. */
     private void rejectOtherPeople(CardId card) {
         Set<CardId> joined = new JoinedCards(resources).of(card);
         cards.forEach((index, found) -> {
@@ -156,12 +156,15 @@ public final class BundleCardResolver {
         return cards.get(index);
     }
 
-    /** Returns all cards that need an entry. An entry without a subject may be referenced from several cards. */
+    /**
+     * Returns all cards to which an entry must be written. An entry without a subject, such as a Practitioner, may be
+     * referenced from several cards.
+     */
     Set<CardId> all(int index) {
         return copies.getOrDefault(index, Set.of(of(index)));
     }
 
-    /** Returns the index of the entry that opens a card, or empty if the card is already open. */
+    /** Returns the index of the Bundle entry that creates a card, or empty if the card already exists. */
     Optional<Integer> opening(CardId card) {
         return Optional.ofNullable(opening.get(card));
     }
@@ -198,7 +201,7 @@ public final class BundleCardResolver {
         return patient.sent().tree().path("birthDate").asText("");
     }
 
-    /** Applies a search to each entry that is still unassigned. */
+    /** Assigns each Bundle entry that has no card yet to the card that the given function finds for it, if any. */
     private void tryAssign(Function<JsonNode, Optional<CardId>> search) {
         items.forEach((index, item) -> {
             try {
@@ -212,8 +215,8 @@ public final class BundleCardResolver {
     }
 
     /**
-     * Assigns entries without a subject to the cards of the entries that they reference, or else of the entries that
-     * reference them.
+     * Assigns a card to each entry without a subject. Such an entry gets the card of an entry that it references, or
+     * else of an entry that references it.
      */
     private void propagate() {
         SubjectlessEntryLinker linker = new SubjectlessEntryLinker(items, indexes);
@@ -254,7 +257,10 @@ public final class BundleCardResolver {
         return isUnassigned(source) && cards.putIfAbsent(source, cards.get(index)) == null;
     }
 
-    /** Marks a target as needed on the cards of the referencing entry. Returns whether that added a card. */
+    /**
+     * Records that a referenced entry must also be written to the cards of the entry that references it. Returns
+     * whether that added a card.
+     */
     private boolean addCopy(int index, int target) {
         if (failures.containsKey(target)) {
             return false;

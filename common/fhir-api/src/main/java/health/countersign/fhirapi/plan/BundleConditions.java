@@ -30,16 +30,16 @@ final class BundleConditions {
     }
 
     /**
-     * The result of a condition.
+     * The result of the search in a conditional create or update.
      *
      * @param resource the matching resource on this server
-     * @param twin the index of an earlier entry of the Bundle with the same condition
+     * @param twin the index of an earlier entry of the Bundle with the same search
      */
     record Match(Optional<StoredResource> resource, Optional<Integer> twin) {}
 
     /**
-     * Returns the conditions that matched nothing, by entry index. They must still match nothing when the entries are
-     * created.
+     * Returns the searches of conditional writes that matched nothing, by entry index. They must still match nothing
+     * when the entries are created.
      */
     Map<Integer, ConditionalWrite> unmatched() {
         return unmatched;
@@ -57,7 +57,7 @@ final class BundleConditions {
     }
 
     /**
-     * Evaluates the condition of an entry.
+     * Runs the search of an entry's conditional create or update.
      *
      * @param names returns the type and id on this server of a Bundle entry
      */
@@ -78,8 +78,9 @@ final class BundleConditions {
     }
 
     /**
-     * Rejects a condition that selects another person, as a mistyped or shared identifier does. The error names no
-     * difference, because the caller may have no permission to read the matched Patient.
+     * Rejects a conditional write whose search matched a different patient, for example because of a mistyped or shared
+     * identifier. The error does not reveal which data differs, because the caller may have no permission to read the
+     * matched Patient.
      */
     private static void requireSamePerson(Entry entry, JsonNode matched) {
         boolean compatible = tree(entry)
@@ -91,10 +92,8 @@ final class BundleConditions {
             throw new ProblemException(
                     409,
                     "patient-mismatch",
-                    "Condition matches another person",
-                    "The condition matches a Patient whose name, sex or birth date conflicts with the"
-                            + " Patient in the request. Check the identifier."
-                            + " If the stored Patient is wrong, update it by its id first.");
+                    "Conditional write matches a different patient",
+                    "The search of this conditional write matches a Patient whose name, sex or birth" + " date conflicts with the Patient in the request. Check the identifier." + " If the stored Patient is wrong, update it by its id first.");
         }
     }
 
@@ -102,7 +101,10 @@ final class BundleConditions {
         return entry.resource().flatMap(FhirJson::tryRead);
     }
 
-    /** Registers an entry's condition as unmatched, because an earlier plan already decided to create the entry. */
+    /**
+     * Records the search of a conditional write as unmatched without running it. An earlier attempt at the same request
+     * has already decided to create the entry.
+     */
     void markUnmatched(int index, IntFunction<String> names) {
         if (bundle.entries().get(index).condition().isPresent()) {
             unmatched.put(index, read(index, names));

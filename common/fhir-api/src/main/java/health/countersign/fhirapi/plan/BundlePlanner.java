@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Plans the writes of a Bundle. For each resource it determines the entry that it creates or updates, its card, the
- * targets of its references, and whether it changes anything. An entry that is not written gets its response
- * immediately.
+ * Plans the writes of a Bundle. For each resource, it determines the card, the stored entry to create or update, and
+ * the targets of its references. It also checks whether the resource changes anything. A resource that is not written
+ * gets its response immediately.
  */
 public final class BundlePlanner {
     private final ResourceRepository resources;
@@ -20,7 +20,11 @@ public final class BundlePlanner {
     private final EntryIdentification identification;
     private final WriteDecisions decisions;
 
-    /** @param writable tests whether this organization may write a resource type */
+    /**
+     * Creates a planner for one Bundle.
+     *
+     * @param writable tests whether this organization may write a resource type
+     */
     public BundlePlanner(Session session, BundleRequest bundle, Predicate<String> writable) {
         this.resources = new ResourceRepository(session);
         this.sender = bundle.sender();
@@ -31,7 +35,10 @@ public final class BundlePlanner {
         this.decisions = new WriteDecisions(resources, sender, plans, reader, writable);
     }
 
-    /** Plans a Bundle that has no changes in progress. */
+    /**
+     * Plans the writes of a Bundle from scratch. Use it if no earlier attempt at the same request has submitted
+     * changes.
+     */
     public BundlePlan plan() {
         identification.identifyAll();
         CardAssignment cards = new CardAssignment(resources, sender, plans, matcher);
@@ -41,7 +48,9 @@ public final class BundlePlanner {
         return buildPlan();
     }
 
-    /** Rebuilds the plan from stored decisions, for a Bundle that already has changes in progress. */
+    /**
+     * Rebuilds a Bundle's plan from the stored decisions of an earlier attempt, which has already submitted changes.
+     */
     public BundlePlan plan(List<EntryDecision> stored) {
         stored.subList(plans.all().size(), stored.size())
                 .forEach(copy -> plans.addCopy(plans.get(copy.sameAs().orElseThrow())));

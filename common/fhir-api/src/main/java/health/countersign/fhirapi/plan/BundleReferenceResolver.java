@@ -42,8 +42,8 @@ final class BundleReferenceResolver {
     }
 
     /**
-     * Resolves a reference by type and id alone. It prefers an entry without a {@code fullUrl}, and otherwise takes the
-     * only entry that can come from the same server.
+     * Finds a Bundle entry by type and id alone. An entry without a {@code fullUrl} is preferred. Otherwise exactly one
+     * matching entry must be able to come from the same source server as the referencing entry.
      */
     private Optional<Integer> byPath(Entry from, String path) {
         List<Integer> candidates = paths.getOrDefault(path, List.of()).stream()
@@ -74,8 +74,8 @@ final class BundleReferenceResolver {
     }
 
     /**
-     * Returns the text for an unresolved reference. It stays unchanged, unless it would resolve to a different entry on
-     * this server.
+     * Returns the string to store for a reference that could not be resolved. It is made absolute if it would otherwise
+     * point to an unrelated entry on this server, and else stays unchanged.
      */
     String unresolved(Entry from, String reference) {
         FhirReference local = FhirReference.of(reference);
@@ -92,7 +92,7 @@ final class BundleReferenceResolver {
         return misleading || reference.startsWith("urn:uuid:") ? absolute(from, reference) : reference;
     }
 
-    /** Resolves a relative reference against the server from which its resource comes. */
+    /** Makes a relative reference absolute, using the base URL in the referencing entry's {@code fullUrl}. */
     private static String absolute(Entry from, String reference) {
         String server = reference.contains(":") ? "" : server(from).orElse("");
         return SourceId.normalize(server + reference);

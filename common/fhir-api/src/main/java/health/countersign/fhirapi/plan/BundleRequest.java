@@ -52,8 +52,8 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
             boolean lenient,
             Registration registration) {
         /**
-         * Returns the builder of response entries. File imports get consortium-wide locations, because their senders
-         * continue at other organizations.
+         * Returns the builder of response entries. For file imports, it uses consortium-wide ids in locations, because
+         * the importer goes on to use them at other organizations.
          */
         public ResponseEntries responses() {
             return new ResponseEntries(baseUrl, lenient);
@@ -87,15 +87,15 @@ public record BundleRequest(Sender sender, Kind kind, String fingerprint, List<E
             return new Entry(fullUrl, sentId, method, url, ifNoneExist, ifMatch, Optional.of(other), rejection);
         }
 
-        /** Returns a copy that looks like a read, for an entry that has nothing left to write. */
+        /** Returns a copy of this entry with the method GET and no resource, so that the write phase skips it. */
         public Entry asRead() {
             return new Entry(
                     fullUrl, sentId, "GET", url, Optional.empty(), Optional.empty(), Optional.empty(), rejection);
         }
 
         /**
-         * Gives an entry without an id or URL an id derived from its position in this Bundle, so that a repeated
-         * request yields the same entry.
+         * Returns this entry with a generated id if it has neither an id nor a globally unique URL. The id is derived
+         * from the entry's position in this Bundle, so a repeated request gets the same id.
          */
         private Entry withDefaultId(String seed) {
             return sentId.isEmpty() && !SourceId.isGlobalUrl(fullUrl)

@@ -15,7 +15,11 @@ final class CardAssignment {
     private final EntryMatcher matcher;
     private final BundleCardResolver cards;
 
-    /** @param plans entries that have been identified */
+    /**
+     * Determines the cards of a Bundle's entries.
+     *
+     * @param plans the entries, after the first planning phase has matched them to stored resources
+     */
     CardAssignment(ResourceRepository resources, Sender sender, EntryPlans plans, EntryMatcher matcher) {
         this.plans = plans;
         this.matcher = matcher;
@@ -27,7 +31,7 @@ final class CardAssignment {
         plans.forEachUndecided(this::copyToOtherCards);
     }
 
-    /** Returns the Patient entry that opens the card of an entry. */
+    /** Returns the Patient entry that creates the given entry's card, or empty if that card already exists. */
     Optional<EntryPlanState> opening(EntryPlanState entryPlan) {
         return cards.opening(entryPlan.card)
                 .map(plans::get)

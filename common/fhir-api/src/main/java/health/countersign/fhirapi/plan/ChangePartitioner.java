@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 public final class ChangePartitioner {
     public static final int MAX_ENTRIES = Content.MAX_ENTRIES;
     /**
-     * The maximum total size of a change's entries, so that they fit in an event log record together with their
+     * The maximum total size of a change's entries in bytes, so that they fit in one Kafka record together with their
      * overhead.
      */
     private static final int MAX_BYTES = 500_000;
@@ -83,8 +83,8 @@ public final class ChangePartitioner {
     }
 
     /**
-     * Sorts entries topologically: first the one that opens the card, then each entry after those that it references.
-     * Entries in a cycle keep their original order.
+     * Sorts entries topologically: first the Patient that creates the card, then each entry after those that it
+     * references. Entries in a cycle keep their original order.
      */
     private List<Integer> ordered(List<Integer> part) {
         if (part.size() <= 1) {

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The condition of a write that first checks whether its resource exists, given as {@code If-None-Exist} or as a search
- * in the URL.
+ * The search of a FHIR conditional create or update, which checks whether the resource already exists. It comes from
+ * {@code If-None-Exist} or from the URL.
  */
 public final class ConditionalWrite {
     private final SearchQuery query;
@@ -31,7 +31,7 @@ public final class ConditionalWrite {
     private final String baseUrl;
 
     /**
-     * Parses a client's condition.
+     * Parses the search of a conditional write.
      *
      * @param header the search; some clients prefix it with this server's URL, and others omit the question mark
      * @param references rewrites references to entries of the same Bundle
@@ -75,9 +75,9 @@ public final class ConditionalWrite {
         parameters.sort(Comparator.comparing(Map.Entry<String, String>::getKey).thenComparing(Map.Entry::getValue));
         SearchQuery query = new SearchQuery.Parser(type, false).read(parameters);
         if (query.isUnfiltered()) {
-            throw Problems.malformed("The condition must contain search criteria, such as identifier=system|value.");
+            throw Problems.malformed("A conditional write requires search criteria, such as identifier=system|value.");
         }
-        // a smaller page would hide a second match
+        // Ignore the client's paging parameters, because a page of one result would hide a second match.
         return new SearchQuery(
                 query.type(),
                 query.criteria(),
@@ -103,7 +103,7 @@ public final class ConditionalWrite {
                 .matches();
         if (found.size() > 1) {
             throw new ProblemException(
-                    412, "several-matches", "Multiple matches", "The condition matches more than one resource.");
+                    412, "several-matches", "Multiple matches", "The search of this conditional write matches more than one resource." + " Use more specific search criteria.");
         }
         return found.stream().map(ResourceSearch.Match::resource).findFirst();
     }

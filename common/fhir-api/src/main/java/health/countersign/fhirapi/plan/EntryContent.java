@@ -54,8 +54,8 @@ final class EntryContent {
     }
 
     /**
-     * Returns the normalized resource with card-local references converted to consortium-wide ids. Not every
-     * organization knows the card-local ids.
+     * Returns a resource normalized for comparison, with its card-local references converted to consortium-wide ids.
+     * Not every organization knows the card-local ids.
      */
     static ObjectNode onCard(CardId card, JsonNode resource) {
         ObjectNode content = of(resource).deepCopy();
@@ -73,7 +73,7 @@ final class EntryContent {
         return content;
     }
 
-    /** Returns whether a client merely sends back the resource as this server rendered it. */
+    /** Returns whether a client sent back a resource unchanged, as it had read it from this server. */
     static boolean isEchoOf(RenderedResource current, JsonNode sent) {
         return of(FhirJson.read(current.json().getBytes(StandardCharsets.UTF_8)))
                 .equals(of(sent));

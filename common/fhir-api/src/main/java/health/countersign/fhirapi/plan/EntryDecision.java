@@ -18,7 +18,7 @@ import java.util.OptionalInt;
  *
  * @param name the entry's logical id; empty for a request that writes nothing
  * @param card the card to which the entry is written; empty if it is not written
- * @param opens whether the entry opens that card
+ * @param opens whether the entry creates that card
  * @param base the version that the entry replaces
  * @param response the response, if nothing is written
  * @param sameAs the index of the Bundle entry that has the same response, or of which this is a copy on another card
@@ -34,7 +34,10 @@ public record EntryDecision(
             new EntryDecision("", Optional.empty(), false, Optional.empty(), Optional.empty(), OptionalInt.empty());
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-    /** Returns the decision to write an entry on top of this organization's latest version. */
+    /**
+     * Returns the decision to write an entry. The entry replaces the latest version that this organization knows, if
+     * there is one.
+     */
     static EntryDecision written(String name, CardId card, boolean opens) {
         return new EntryDecision(
                 name, Optional.of(card), opens, Optional.empty(), Optional.empty(), OptionalInt.empty());
@@ -55,12 +58,15 @@ public record EntryDecision(
                 OptionalInt.of(twin.index));
     }
 
-    /** Returns this decision for a copy, on another card, of the entry at the given index. */
+    /**
+     * Returns a copy of this decision that marks its entry as a duplicate of the Bundle entry at the given index. The
+     * duplicate is written to another card.
+     */
     EntryDecision copyOf(int index) {
         return new EntryDecision(name, card, opens, base, response, OptionalInt.of(index));
     }
 
-    /** Returns this decision with the given base version. */
+    /** Returns a copy of this decision with the version that the entry replaces. */
     EntryDecision withBase(Optional<ChangeId> version) {
         return new EntryDecision(name, card, opens, version, response, sameAs);
     }

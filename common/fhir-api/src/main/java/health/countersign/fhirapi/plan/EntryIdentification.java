@@ -43,7 +43,10 @@ final class EntryIdentification {
         this.guard = new PatientWriteGuard(resources, bundle.sender());
     }
 
-    /** Identifies all entries. Ids come first, because reading an entry rewrites its references to other entries. */
+    /**
+     * Determines which stored resource each Bundle entry refers to. Ids are assigned first, because parsing an entry
+     * rewrites its references to the ids of other entries.
+     */
     void identifyAll() {
         plans.forEachUndecided(this::assignId);
         plans.forEachUndecided(guard::accept);
@@ -51,7 +54,10 @@ final class EntryIdentification {
         plans.forEachUndecided(this::recognize);
     }
 
-    /** Evaluates the conditions that reference other entries. Those entries must have their cards first. */
+    /**
+     * Runs the searches of conditional writes that reference other Bundle entries. Call it after those entries have
+     * been assigned to cards.
+     */
     void matchDependentConditions() {
         plans.forEachUndecided(entryPlan -> {
             if (conditions.referencesOtherEntries(entryPlan.entry)) {
@@ -60,18 +66,21 @@ final class EntryIdentification {
         });
     }
 
-    /** Reads an entry that an earlier plan of the same Bundle decided to write. */
+    /** Parses an entry that an earlier attempt at the same Bundle decided to write. */
     void restore(EntryPlanState entryPlan) {
         read(entryPlan);
         conditions.markUnmatched(entryPlan.index, plans::path);
     }
 
-    /** Returns the conditions that must still match nothing when their entries are written, by entry index. */
+    /**
+     * Returns the searches of conditional writes that must still match nothing when their entries are written, by entry
+     * index.
+     */
     Map<Integer, ConditionalWrite> unmatchedConditions() {
         return conditions.unmatched();
     }
 
-    /** Validates the request of an entry, and determines its id on this server as far as the request implies it. */
+    /** Validates the method and URL of a Bundle entry, and assigns the entry a provisional id on this server. */
     private void assignId(EntryPlanState entryPlan) {
         Entry entry = entryPlan.entry;
         if (entry.isPatch()) {
@@ -102,7 +111,10 @@ final class EntryIdentification {
         }
     }
 
-    /** Resolves the condition of an entry to a resource on this server, or to an earlier entry of the Bundle. */
+    /**
+     * Runs the search of a conditional write. It may match a resource on this server, or an earlier entry of the
+     * Bundle.
+     */
     private void match(EntryPlanState entryPlan) {
         Match match = conditions.find(entryPlan.index, plans::path);
         match.resource().ifPresent(stored -> {

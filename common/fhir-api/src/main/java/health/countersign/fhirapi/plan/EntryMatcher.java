@@ -17,10 +17,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the stored entry of which a resource in a Bundle is the next version. A URL or UUID identifies it on its own,
- * because the local id is derived from it. No mapping has to be stored, so every organization finds the entry again,
- * even after rebuilding its read model. An id from a file identifies an entry only together with the resource's
- * content.
+ * Finds the stored entry that a resource in a Bundle updates. A source URL or UUID is enough, because the local id is
+ * derived from it. No mapping has to be stored, so every organization finds the entry again, even after rebuilding its
+ * database. A plain id from an imported file is not enough: the content must match too.
  */
 final class EntryMatcher {
     private static final String PATIENT = "Patient";
@@ -35,7 +34,11 @@ final class EntryMatcher {
 
     private final Map<String, LegacyEntryMatcher> legacyMatchers = new HashMap<>();
 
-    /** @param writable tests whether this organization may write a resource type */
+    /**
+     * Creates a matcher for one Bundle.
+     *
+     * @param writable tests whether this organization may write a resource type
+     */
     EntryMatcher(Session session, OrganizationId self, Predicate<String> writable) {
         this.resources = new ResourceRepository(session);
         this.entries = new EntryTable(session);
@@ -44,11 +47,11 @@ final class EntryMatcher {
     }
 
     /**
-     * The location of an entry on its card.
+     * The location of a Bundle entry on its card.
      *
      * @param id the id on the card
      * @param known the stored entry; empty for a new one
-     * @param twin the index of another Bundle entry that is the same entry
+     * @param twin the index of another Bundle entry that describes the same resource
      */
     record EntryLocation(String id, Optional<StoredResource> known, Optional<Integer> twin) {
         /** Returns the id by which FHIR clients know the entry, or will know it. */
@@ -57,7 +60,7 @@ final class EntryMatcher {
         }
     }
 
-    /** Returns the location of an entry whose id an earlier plan determined. */
+    /** Returns the location on a card of an entry whose id was assigned by an earlier attempt at the same request. */
     EntryLocation locateById(CardId card, String type, String name) {
         Optional<StoredResource> known =
                 resources.find(type, name).filter(stored -> stored.card().equals(card));
@@ -106,8 +109,8 @@ final class EntryMatcher {
     }
 
     /**
-     * Returns whether an id from a file is free. It is not if a different entry with this id is undecided, or if this
-     * entry was already stored under the next id.
+     * Returns whether a new entry may take the id that it has in an imported file. It may not if a pending change uses
+     * that id for a different entry. Nor may it if the entry is already stored under the next alternative id.
      */
     private boolean isFree(CardId card, SourceId source, EntryPlanState entryPlan, String id, String next) {
         String type = entryPlan.entry.type();
@@ -137,8 +140,8 @@ final class EntryMatcher {
     }
 
     /**
-     * Returns whether a resource is a version of a stored entry. Another organization's entry matches only if its
-     * content is equal, unless this organization cannot write the type.
+     * Returns whether a resource is a version of a stored entry. If another organization wrote the stored entry, the
+     * content must be equal. That restriction does not apply to types that this organization cannot write.
      */
     private boolean isSame(SourceId source, JsonNode sent, StoredResource stored) {
         JsonNode known = resources.tree(stored);

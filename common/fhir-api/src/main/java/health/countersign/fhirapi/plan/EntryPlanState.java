@@ -14,9 +14,9 @@ import java.util.Optional;
 final class EntryPlanState {
     final int index;
     final Entry entry;
-    /** The Bundle entry of which this is a copy on another card. */
+    /** The Bundle entry that this entry duplicates for another card; empty if it is not a duplicate. */
     final Optional<EntryPlanState> original;
-    /** The id on this server, as far as the request implies it. It is empty if nothing is written. */
+    /** The entry's provisional id on this server, taken from the request. It is empty if nothing is written. */
     String name = "";
     /** The stored resource that this entry is certain to refer to. */
     Optional<StoredResource> known = Optional.empty();
@@ -24,7 +24,7 @@ final class EntryPlanState {
     Item item;
     CardId card;
     EntryLocation entryLocation;
-    /** The decision for this entry, once it is made. */
+    /** The planner's decision whether and where to write this entry; empty until it is made. */
     Optional<EntryDecision> decision = Optional.empty();
 
     EntryPlanState(int index, Entry entry) {

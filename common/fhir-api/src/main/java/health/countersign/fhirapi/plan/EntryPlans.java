@@ -26,7 +26,7 @@ final class EntryPlans {
     private final ResourceRepository resources;
     private final BundleRequest bundle;
     private final List<EntryPlanState> drafts = new ArrayList<>();
-    /** The cards whose existing data a response reveals. */
+    /** The cards whose existing data the response reveals. They must be audited as read. */
     private final Set<CardId> disclosedCards = new HashSet<>();
 
     EntryPlans(ResourceRepository resources, BundleRequest bundle) {
@@ -55,14 +55,14 @@ final class EntryPlans {
         return disclosedCards;
     }
 
-    /** Applies a planning step to each undecided entry, in the order of the Bundle. */
+    /** Applies a planning step to each Bundle entry that has no decision yet, in the order of the Bundle. */
     void forEachUndecided(Consumer<EntryPlanState> step) {
         forEachUndecided(all(), step);
     }
 
     /**
-     * Applies a planning step to each undecided entry. In a batch, a failure becomes that entry's response and the
-     * others continue. In a transaction, it fails the whole Bundle.
+     * Applies a planning step to each Bundle entry that has no decision yet. In a batch Bundle, a failure becomes that
+     * entry's response and the others continue. In a transaction Bundle, it fails the whole request.
      */
     void forEachUndecided(List<EntryPlanState> all, Consumer<EntryPlanState> step) {
         for (EntryPlanState entryPlan : all) {
@@ -95,8 +95,8 @@ final class EntryPlans {
     }
 
     /**
-     * Returns the type and id on this server of a Bundle entry. For a new Patient entry of a known person, it returns
-     * those of the card's existing Patient.
+     * Returns a Bundle entry's {@code Type/id} on this server. For a new Patient entry on a card that already has a
+     * Patient, it returns the existing Patient's.
      */
     String path(int index) {
         EntryPlanState entryPlan = drafts.get(index);

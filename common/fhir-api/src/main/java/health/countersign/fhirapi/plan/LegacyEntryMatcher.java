@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Finds the entries of a card by their content. Earlier versions of this program gave entries the id from their source
- * file, with a twelve-digit suffix if necessary, or a random id.
+ * Finds entries that earlier releases stored on a card, by comparing content. Their ids cannot be derived from their
+ * source: those releases used a random id, or the id from the imported file with a twelve-digit suffix if necessary.
  */
 final class LegacyEntryMatcher {
     private final Map<JsonNode, List<StoredResource>> byContent = new HashMap<>();

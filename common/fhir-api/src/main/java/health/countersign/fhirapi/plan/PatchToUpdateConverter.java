@@ -40,7 +40,7 @@ public final class PatchToUpdateConverter {
     private final Set<String> updated = new HashSet<>();
     private final List<PatchRead> reads = new ArrayList<>();
 
-    /** A read that a patch performed. It has no cards if the target was not found. */
+    /** A read that a patch performed, for the audit log. It has no cards if the resource to patch was not found. */
     public record PatchRead(List<CardId> cards, String what) {}
 
     /** The request with its patches replaced by updates, and the reads to audit. */
@@ -55,10 +55,10 @@ public final class PatchToUpdateConverter {
     }
 
     /**
-     * Applies the patches.
+     * Applies the request's patches and returns the equivalent updates.
      *
-     * @param decided the decisions for an identical earlier request, whose base versions are then patched instead of
-     *     the current ones
+     * @param decided the stored decisions of an identical earlier request, if any; the patches then apply to the same
+     *     versions as before, not to the current ones
      */
     public Conversion apply(Optional<List<EntryDecision>> decided) {
         List<Entry> entries = new ArrayList<>();
@@ -84,7 +84,7 @@ public final class PatchToUpdateConverter {
                 target(entry, base.map(version -> decided.orElseThrow().name()));
         List<ResourceRepository.Content> versions = resources.versions(resource);
         if (base.isEmpty() && entry.ifMatch().isPresent()) {
-            // rejects a version that is not the current one
+            // throws if If-Match does not name the current version
             OrganizationId self = bundle.sender().caller().organization();
             new UpdateClassifier(resources, resource, self).base(self, entry.ifMatch());
         }
@@ -111,7 +111,11 @@ public final class PatchToUpdateConverter {
                 Optional.empty());
     }
 
-    /** @param known the target's id, if an earlier plan determined it */
+    /**
+     * Finds the resource that a patch applies to, and records the read for the audit log.
+     *
+     * @param known the resource's id, if an earlier attempt at the same request determined it
+     */
     private StoredResource target(Entry entry, Optional<String> known) {
         String type = entry.type();
         boolean conditional = known.isEmpty() && entry.url().startsWith(type + "?");
@@ -124,7 +128,7 @@ public final class PatchToUpdateConverter {
                     .filter(access::allows);
             return found.orElseThrow(Problems::notFound);
         } finally {
-            // finding no match, or several, also reveals information
+            // audit a failed search too, because no match or several matches also reveal information
             reads.add(new PatchRead(
                     found.stream().map(StoredResource::card).toList(),
                     conditional ? "search " + entry.url() : entry.url()));

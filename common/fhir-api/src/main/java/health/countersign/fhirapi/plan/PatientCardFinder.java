@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the card of a person that a Patient in a Bundle certainly matches. It includes unconfirmed cards, so a Patient
- * that is sent twice in quick succession gets only one card.
+ * Finds the existing card that certainly belongs to a Patient in a Bundle. It includes cards whose creation is still
+ * pending, so a Patient that is sent twice in quick succession gets only one card.
  */
 public final class PatientCardFinder {
     private static final String PATIENT = "Patient";
@@ -54,8 +54,8 @@ public final class PatientCardFinder {
     private record KnownPatient(String id, JsonNode tree) {}
 
     /**
-     * Returns the Patient's card. Returns empty for a new person, or one who matches a committed Patient only by
-     * identifier.
+     * Returns the existing card of a Patient. Returns empty for a new patient, and for one who matches a committed
+     * Patient only by identifier.
      *
      * @throws health.countersign.platform.http.ProblemException if the card cannot be determined yet
      */
@@ -117,8 +117,9 @@ public final class PatientCardFinder {
     }
 
     /**
-     * Returns whether two Patients are the same person. A sender's absolute URL or UUID selects a Patient as a resource
-     * id does, unless it is reused for another person. The id in a file is weaker evidence.
+     * Returns whether a received Patient and a known one are the same person. An equal source URL or UUID is enough,
+     * unless the demographics show that it was reused for someone else. An equal id in an imported file is weaker
+     * evidence.
      */
     private boolean isSamePerson(SourceId source, JsonNode patient, KnownPatient known) {
         JsonNode stored = known.tree();
@@ -135,8 +136,8 @@ public final class PatientCardFinder {
     }
 
     /**
-     * Rejects the request while an unconfirmed card of this person awaits resubmission. Opening another card would
-     * create a duplicate.
+     * Rejects the request if an earlier attempt to create this patient's card is waiting to be resubmitted. Creating
+     * another card would produce a duplicate.
      */
     private void requireDecided(SourceId source, JsonNode patient, List<PatientKey> keys) {
         boolean pending = cards(keys, key -> index.all(key, Optional.empty(), MAX_CARDS))
@@ -155,7 +156,7 @@ public final class PatientCardFinder {
                             503,
                             "patient-undecided",
                             "Patient not confirmed yet",
-                            "Other organizations have not confirmed this Patient yet. Try again later.")
+                            "An earlier request to create this Patient is still waiting for approval by" + " other organizations. Try again later.")
                     .asRetryable();
         }
     }

@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Restricts the writes of a patient's token to the patient's own cards, before the planner looks anybody up. A request
- * that names another person gets the same 403 whether or not that person exists, so it cannot reveal who is a patient.
+ * Restricts writes with a patient's token to that patient's own cards. It runs before any other patient is looked up. A
+ * request that names someone else gets the same 403 whether or not they exist, so it cannot reveal who is a patient.
  */
 final class PatientWriteGuard {
     private static final String PATIENT = "Patient";
@@ -41,7 +41,7 @@ final class PatientWriteGuard {
     private final Sender sender;
     private final Set<CardId> ownCards;
 
-    /** The entries of the same Bundle that new references may name. */
+    /** The {@code Type/id} of each Bundle entry that has passed the access check and may therefore be referenced. */
     private final Set<String> acceptedTargets = new HashSet<>();
 
     PatientWriteGuard(ResourceRepository resources, Sender sender) {
@@ -66,7 +66,8 @@ final class PatientWriteGuard {
         }
         boolean byId = entry.isUpdate() && entry.condition().isEmpty();
         boolean exists = byId && isOwn(resources.find(entry.type(), entry.urlId()));
-        // Accepting a guessable id would reveal that no other card has it.
+        // A patient may choose a new resource's id only if it is a UUID. Accepting a guessable id would reveal that no
+        // other card has it.
         boolean mayCreate = !entry.type().equals(PATIENT) && (!byId || FhirReference.isUuid(entry.urlId()));
         require((exists || mayCreate) && sender.card().map(ownCards::contains).orElse(true));
     }
@@ -79,10 +80,10 @@ final class PatientWriteGuard {
     }
 
     /**
-     * Checks every reference in a resource.
+     * Checks that a resource written with a patient's token adds no reference to another patient.
      *
      * @param resolver finds the stored resource that a reference points to
-     * @throws health.countersign.platform.http.ProblemException 403 if a new reference could point to another person
+     * @throws health.countersign.platform.http.ProblemException 403 if a new reference could point to another patient
      */
     void checkReferences(
             EntryPlanState entryPlan, JsonNode resource, Function<FhirReference, Optional<StoredResource>> resolver) {
@@ -126,7 +127,10 @@ final class PatientWriteGuard {
         return resource.map(StoredResource::card).filter(ownCards::contains).isPresent();
     }
 
-    /** Returns a resource as the REST API and as the FHIR API show it: a client may send either back. */
+    /**
+     * Returns a resource in two forms: as the REST API returns it and as the FHIR API does. A client may send back
+     * either one.
+     */
     private Stream<JsonNode> representations(StoredResource resource) {
         String rendered = new Renderer(resources).render(resource).json();
         return Stream.of(resources.tree(resource), FhirJson.read(rendered.getBytes(StandardCharsets.UTF_8)));
@@ -155,8 +159,8 @@ final class PatientWriteGuard {
     }
 
     /**
-     * Returns whether a reference certainly points to the patient's own data. A name alone or a contained Patient does
-     * not qualify, because it would be searched among all patients.
+     * Returns whether a reference certainly points to the calling patient's own data. A display name or a contained
+     * Patient is not enough, because resolving it would search all patients.
      */
     private static boolean namesOwn(JsonNode reference, Predicate<String> isOwnTarget, Set<String> ownIdentifiers) {
         String text = reference.path(REFERENCE).asText();

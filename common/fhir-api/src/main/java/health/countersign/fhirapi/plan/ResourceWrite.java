@@ -17,13 +17,16 @@ import java.util.stream.Collectors;
 /**
  * An entry that a client asked to write.
  *
- * @param opens whether the entry opens its card
+ * @param opens whether the entry creates its card
  * @param resource the parsed entry
  * @param base the version that it replaces; empty for a new entry
  */
 public record ResourceWrite(
         CardId card, boolean opens, Content.Entry entry, JsonNode resource, Optional<ChangeId> base) {
-    /** How long other members have to decide. If they do not respond in time, the change is resubmitted. */
+    /**
+     * The time that other members have to approve or refuse a change. If they do not respond in time, the change is
+     * resubmitted.
+     */
     public static final Duration DEADLINE = Duration.ofDays(1);
 
     /** Returns one submission with all these entries, which must belong to the same card and section. */

@@ -44,7 +44,7 @@ public record ResponseEntries(String baseUrl, boolean shared) {
             inform(
                     entry,
                     "new-id",
-                    "The id is already used by another entry, so this resource was created with a new id.");
+                    "This resource was created with a new id, because another resource already has the" + " id that you sent.");
         }
         return entry;
     }
@@ -59,7 +59,7 @@ public record ResponseEntries(String baseUrl, boolean shared) {
     }
 
     /**
-     * Returns the response for a resource that a condition matched.
+     * Returns the response to a conditional create whose search found an existing resource.
      *
      * @param full whether to include the resource itself
      */
@@ -114,7 +114,7 @@ public record ResponseEntries(String baseUrl, boolean shared) {
         return entry;
     }
 
-    /** Returns the response for an entry whose change is not decided yet. */
+    /** Returns the 202 response for an entry whose change is still pending. */
     public static ObjectNode undecided(ChangeId change) {
         ObjectNode entry = JsonNodeFactory.instance.objectNode();
         entry.putObject("response").put("status", "202 Accepted").put("location", "/v1/proposals/" + change.hex());
@@ -127,7 +127,7 @@ public record ResponseEntries(String baseUrl, boolean shared) {
                 422,
                 "patient-refused",
                 "Patient not created",
-                "The resource belongs to a Patient that was not created."));
+                "This resource was not stored, because its Patient could not be created."));
     }
 
     /**

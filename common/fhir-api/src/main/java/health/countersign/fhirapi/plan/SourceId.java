@@ -60,7 +60,8 @@ record SourceId(String id, String address, String sent, boolean isGlobal) {
     }
 
     /**
-     * Returns an alternative id for this organization's entry, for use when another entry has the preferred id.
+     * Returns an alternative id for this organization's entry, for use when its first-choice id is taken by another
+     * entry.
      *
      * @param attempt the number of the attempt, starting at 1
      */
@@ -68,7 +69,7 @@ record SourceId(String id, String address, String sent, boolean isGlobal) {
         return uuid(self + " " + address + (attempt > 1 ? " " + attempt : ""));
     }
 
-    /** Returns whether an earlier version of this program may have given this id to the entry. */
+    /** Returns whether an earlier release could have stored this source's resource under the given id. */
     boolean mayBeLegacyId(String stored) {
         return stored.equals(sent)
                 || (stored.startsWith(sent + "-") && stored.length() == sent.length() + 1 + 12)

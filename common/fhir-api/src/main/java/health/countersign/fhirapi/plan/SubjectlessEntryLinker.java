@@ -22,7 +22,11 @@ final class SubjectlessEntryLinker {
     private final Map<Integer, Set<Integer>> targets = new HashMap<>();
     private final Map<Integer, Set<Integer>> sources = new HashMap<>();
 
-    /** @param indexes the entry indexes, by path */
+    /**
+     * Builds the graph from the references in a Bundle's entries.
+     *
+     * @param indexes the entry indexes, by {@code Type/id}
+     */
     SubjectlessEntryLinker(Map<Integer, Item> items, Map<String, Integer> indexes) {
         this.items = items;
         items.forEach((index, item) -> FoundReference.in(item.sent().tree())
@@ -36,8 +40,8 @@ final class SubjectlessEntryLinker {
     }
 
     /**
-     * Walks transitively from these entries to the entries that reference them. The walk does not continue from a
-     * directory entry.
+     * Walks transitively from the given entries to the entries that reference them. The walk stops at entries that
+     * belong to no patient, such as a Practitioner.
      */
     void walkToSources(Collection<Integer> from, BiPredicate<Integer, Integer> step) {
         walk(from, sources, (index, source) -> !isInDirectory(index) && step.test(index, source));
@@ -48,7 +52,11 @@ final class SubjectlessEntryLinker {
         walk(from, targets, step);
     }
 
-    /** @param step receives an entry and its neighbor, and returns whether to continue from the neighbor */
+    /**
+     * Walks the reference graph breadth-first.
+     *
+     * @param step receives an entry and its neighbor, and returns whether to continue from the neighbor
+     */
     private static void walk(
             Collection<Integer> from, Map<Integer, Set<Integer>> links, BiPredicate<Integer, Integer> step) {
         Deque<Integer> next = new ArrayDeque<>(from);

@@ -32,7 +32,11 @@ final class UpdateClassifier {
     private final List<Content> versions;
     private final List<JsonNode> own;
 
-    /** @param self this organization, whose feeds may resend earlier versions */
+    /**
+     * Creates a classifier for updates to one stored resource.
+     *
+     * @param self this organization, whose source systems may resend earlier versions
+     */
     UpdateClassifier(ResourceRepository resources, StoredResource resource, OrganizationId self) {
         this.card = resource.card();
         this.versions = resources.versions(resource);
@@ -51,7 +55,11 @@ final class UpdateClassifier {
         return FhirJson.read(version.body());
     }
 
-    /** @param sourced whether {@code meta.source} is compared; earlier versions of this program added it */
+    /**
+     * Normalizes a resource for comparison.
+     *
+     * @param sourced whether to keep {@code meta.source}, which earlier releases added to some entries
+     */
     private JsonNode content(JsonNode entry, boolean sourced) {
         ObjectNode content = EntryContent.onCard(card, entry);
         return sourced ? content : EntryContent.withoutSource(content);
@@ -110,7 +118,8 @@ final class UpdateClassifier {
     }
 
     /**
-     * Returns the version to replace, or empty for this organization's latest version, whether or not it is decided.
+     * Returns the version that an update replaces. Empty means this organization's own latest version, even if that is
+     * still pending.
      *
      * @throws health.countersign.platform.http.ProblemException if the client has not seen the current version
      */

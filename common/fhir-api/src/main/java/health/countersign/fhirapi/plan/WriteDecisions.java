@@ -30,8 +30,8 @@ final class WriteDecisions {
     private final ResourceWriteReader reader;
     private final Predicate<String> writable;
     /**
-     * The reference targets, by the path to which references were rewritten. An entry without a subject may be on
-     * several cards.
+     * The Bundle entries that other entries can reference, by {@code Type/id}. There can be several per key, because an
+     * entry without a subject may be copied to several cards.
      */
     private final Map<String, List<EntryPlanState>> targets = new HashMap<>();
 
@@ -51,7 +51,10 @@ final class WriteDecisions {
         this.writable = writable;
     }
 
-    /** Decides all entries. If the Patient that would open a card is not written, neither is the rest of that card. */
+    /**
+     * Decides for each Bundle entry whether to write it. If the Patient that would create a card is not written, no
+     * other entry of that card is written either.
+     */
     void decideAll(CardAssignment cards) {
         plans.all().forEach(this::registerTarget);
         plans.forEachUndecided(

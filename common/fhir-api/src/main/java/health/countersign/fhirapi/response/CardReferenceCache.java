@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Resolves the references on one card, and caches the results. */
+/** Resolves the FHIR references in one card's entries to stored resources, and caches the results. */
 public final class CardReferenceCache {
     private static final Pattern PATIENT_AT_SERVER =
             Pattern.compile("https?://.*/Patient/([A-Za-z0-9.-]{1,64})(/_history/.*)?");
@@ -49,7 +49,8 @@ public final class CardReferenceCache {
                                 ? resources.find(reference.type().orElseThrow(), reference.id())
                                 : Optional.empty());
             case CONDITIONAL -> identifier(text).flatMap(value -> byIdentifier(reference.type(), value));
-            // reviewers accepted this Patient as the card's person
+            // Look an absolute Patient URL up on this card: the reviewers accepted that it refers to the card's own
+            // patient.
             case EXTERNAL -> {
                 Matcher matcher = PATIENT_AT_SERVER.matcher(text);
                 yield matcher.matches()
@@ -77,7 +78,8 @@ public final class CardReferenceCache {
     }
 
     /**
-     * Returns whether a reference that does not resolve on this card would be mistaken for an entry of another card.
+     * Returns whether a stored resource has the type and id of a reference that does not resolve on this card. Clients
+     * would then wrongly follow the reference to another card.
      */
     boolean isMisleading(FhirReference reference) {
         return reference

@@ -169,7 +169,10 @@ public final class Renderer {
         }
     }
 
-    /** Replaces a reference that no server could resolve with a logical reference to the identifier of its target. */
+    /**
+     * Replaces a literal reference that no server could resolve with a FHIR logical reference, which names its target
+     * by identifier.
+     */
     private static void rewriteAsIdentifier(
             JsonEdits edits, FoundReference found, JsonNode holder, Optional<String> identifierToken) {
         String pointer = found.pointer();

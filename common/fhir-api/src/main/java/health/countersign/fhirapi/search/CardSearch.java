@@ -51,8 +51,8 @@ record CardSearch(ResourceRepository resources, String type) {
     }
 
     /**
-     * Returns up to one more resource than fits on a page, sorted by date. Resources without the date sort last and are
-     * not included.
+     * Returns one page of resources plus one more, sorted by a date parameter. Resources that lack this date are
+     * omitted; they belong at the end of the results.
      */
     private List<StoredResource> sorted(Range range, boolean descending, SortOrder order, PageRequest page) {
         int limit = page.count() + 1;

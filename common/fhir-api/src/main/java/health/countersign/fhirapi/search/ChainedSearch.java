@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * so neither a match nor the lack of one reveals anything about them.
  */
 final class ChainedSearch {
-    /** A search that examines at most this many cards counts as a read of each of them. */
+    /** The maximum number of examined cards for which a chained search is audited as a read of each card. */
     private static final int MAX_TRACKED_CARDS = 100;
 
     private static final int MAX_LISTED = 1_000;
@@ -56,16 +56,16 @@ final class ChainedSearch {
     }
 
     /**
-     * The condition that a chain applies to one resource type along its path.
+     * The condition that a chained search parameter applies to one resource type along its path.
      *
      * @param allowedCards the cards on which the caller may read the type; empty if all cards are allowed
      */
     record Step(String type, Optional<Set<CardId>> allowedCards, Predicate<StoredResource> wanted) {}
 
     /**
-     * The types and cards that the chains of a search visited.
+     * The resource types and cards that the chained parameters of a search examined.
      *
-     * @param evaluatedCards the cards on which the chains were evaluated, or none if there are too many
+     * @param evaluatedCards the cards on which the parameters were evaluated, or none if there are too many
      * @param referencedCards other cards that were reached through references
      */
     record ChainResult(List<Step> steps, Set<CardId> evaluatedCards, Set<CardId> referencedCards) {
@@ -75,7 +75,7 @@ final class ChainedSearch {
     /**
      * A search parameter compiled to a predicate.
      *
-     * @param cards supplies the only cards that can match, if an index identifies them and there are few
+     * @param cards supplies the few cards that can have matches, if an index can identify them
      */
     record ChainPredicate(Predicate<StoredResource> holds, Supplier<Optional<Set<CardId>>> cards) {}
 
@@ -223,8 +223,8 @@ final class ChainedSearch {
     }
 
     /**
-     * Returns whether there is a linked resource. If it is on another card, records that card, because the match
-     * discloses information about it too.
+     * Returns whether any resource at the other end of a reference matched. If the match is on another card, it records
+     * that card for the audit log, because the result discloses information about it.
      */
     private boolean hasLinkedMatch(Stream<StoredResource> linked, StoredResource from) {
         Optional<CardId> card = linked.findFirst().map(StoredResource::card);

@@ -5,7 +5,7 @@ import health.countersign.store.entry.StoredResource;
 import health.countersign.store.entry.StoredResource.Version;
 import java.util.List;
 
-/** Scans the resources of one type in the order of their changes, oldest or newest first. */
+/** Scans the stored resources of one type in the order in which they were last changed, oldest or newest first. */
 final class ChangeScan {
     private static final int PARTS = 3;
 

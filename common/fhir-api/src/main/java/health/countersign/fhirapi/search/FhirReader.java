@@ -29,7 +29,9 @@ import java.util.stream.Stream;
 
 /** Runs FHIR reads and searches for one caller against one snapshot of the store. */
 public final class FhirReader {
-    /** A page ends once the total length of its resources exceeds this limit. */
+    /**
+     * The total length of resources, in characters, at which a page ends. The last resource on a page may exceed it.
+     */
     private static final long MAX_PAGE_LENGTH = 16_000_000;
 
     private final ResourceRepository resources;
@@ -86,7 +88,7 @@ public final class FhirReader {
                 .exception();
     }
 
-    /** Returns the warnings that a response with this resource may be incomplete. */
+    /** Returns the warnings to send with a resource if its data may be incomplete or outdated. */
     public List<SearchWarning> warningsFor(RenderedResource resource) {
         return resources
                 .find(resource.type(), resource.name())
@@ -158,7 +160,7 @@ public final class FhirReader {
         return search(query, query.type().orElseThrow(), search -> search.find(query));
     }
 
-    /** Runs {@code $lastn}: returns the latest Observations of each kind that match the search. */
+    /** Runs {@code $lastn}: returns the latest Observations for each code that match the search. */
     public Page latest(SearchQuery query, int max) {
         return search(query, "Observation/$lastn", search -> search.latest(query, max));
     }
@@ -185,8 +187,8 @@ public final class FhirReader {
     }
 
     /**
-     * Returns the audit suffix that lists the chained types. A caller who finds a Patient by diagnosis also learns
-     * about that diagnosis.
+     * Returns the end of a search's audit log description, which lists the resource types of its chained parameters.
+     * These are audited because, for example, finding a Patient by diagnosis also reveals the diagnosis.
      */
     private static String chainedTypesSuffix(SearchResult searchResult) {
         List<String> types = searchResult.scope().chainResult().steps().stream()

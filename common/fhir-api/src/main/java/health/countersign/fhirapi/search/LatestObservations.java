@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Selects the result of {@code $lastn}: the latest Observations of each kind for each person. */
+/** Selects the result of {@code $lastn}: the latest Observations for each code and patient. */
 final class LatestObservations {
     private static final SearchParameter DATE =
             SearchTable.r4().find("Observation", "date").orElseThrow();
@@ -26,8 +26,8 @@ final class LatestObservations {
     }
 
     /**
-     * Returns the latest Observations of each kind. Observations that share a coding are of the same kind. Ties with
-     * the last selected Observation are included.
+     * Returns the latest {@code max} Observations for each code. Observations that share any coding are grouped
+     * together. Those with the same date as the last selected one are included too.
      */
     List<StoredResource> select(List<StoredResource> all, int max) {
         Map<String, String> sameAs = new HashMap<>();
@@ -46,7 +46,10 @@ final class LatestObservations {
                 .toList();
     }
 
-    /** Returns the representative code of the group of codes that occur together with the given one. */
+    /**
+     * Returns the code that represents a group of equivalent codes. Codes are equivalent if they occur together in one
+     * Observation.
+     */
     private static String kind(Map<String, String> sameAs, String code) {
         String kind = code;
         while (sameAs.containsKey(kind)) {
@@ -56,8 +59,8 @@ final class LatestObservations {
     }
 
     /**
-     * Returns the grouping keys of an Observation: its codes, or its code text if it has no codings, prefixed with the
-     * person.
+     * Returns the keys by which an Observation is grouped: its codes, or its code text if it has no codings. Each key
+     * is prefixed with a card id that identifies the patient.
      */
     private List<String> codes(StoredResource observation) {
         CardId person = people.computeIfAbsent(

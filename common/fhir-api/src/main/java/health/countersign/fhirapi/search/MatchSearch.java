@@ -23,12 +23,13 @@ public record MatchSearch(Session session, SearchVisibility visibility, String b
     private static final SearchWarning SEVERAL_CERTAIN = new SearchWarning(
             "multiple-matches",
             "several-certain-matches",
-            "More than one person is a certain match. Repeat the request without onlyCertainMatches to see them.");
+            "More than one patient is a certain match. Repeat the request without onlyCertainMatches to see them.");
 
     /** Returns a searchset Bundle with one Patient for each matching person, best match first. */
     public FhirReader.Page run(MatchRequest request) {
         visibility.require(PATIENT);
-        // No Patient has the empty id, so these are the gaps that affect every Patient, such as a lagging read model.
+        // Get the warnings that apply to all Patients, such as a lagging database, by asking for an id that no Patient
+        // has.
         List<SearchWarning> warnings = new ArrayList<>(new SearchWarningFinder(session, visibility).of(PATIENT, ""));
         List<Person> people = new PersonMatches(session)
                 .find(request.wanted()).stream()

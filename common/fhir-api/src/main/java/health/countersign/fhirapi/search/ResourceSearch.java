@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Executes resource searches. It prefers the cards that the search names, then the key index, and otherwise scans all
- * resources of the type in change order.
+ * Executes FHIR searches. If a search names a patient or resource, it reads only the relevant cards. Otherwise it uses
+ * the search index if possible. As a last resort, it scans all resources of the type in the order of their changes.
  */
 public record ResourceSearch(
         ResourceRepository resources, ReadAccess access, SearchVisibility visibility, String baseUrl) {
@@ -81,7 +81,7 @@ public record ResourceSearch(
         return find(query, (cards, filters) -> find(query, cards, filters));
     }
 
-    /** Returns the latest Observations of each kind for the patients that the search names. */
+    /** Runs {@code $lastn}: returns the latest Observations for each code, for the patients that the search names. */
     SearchResult latest(SearchQuery query, int max) {
         return find(query, (cards, filters) -> {
             CardSearch search = new CardSearch(resources, query.type().orElseThrow());
@@ -98,7 +98,7 @@ public record ResourceSearch(
     /**
      * Compiles the conditions of a query and runs the search with the given function.
      *
-     * @param finder receives the only cards that can match, if they are known, and all conditions
+     * @param finder receives the cards to which the search is limited, if they are known, and all conditions
      */
     private SearchResult find(
             SearchQuery query, BiFunction<Optional<Set<CardId>>, List<SearchPredicate>, SearchResult> finder) {
@@ -157,7 +157,7 @@ public record ResourceSearch(
         return paged(matches, order, page).withScope(new Scope(cards, access::allows));
     }
 
-    /** Returns the only cards that can satisfy all conditions, or empty if any card can. */
+    /** Returns the cards to which the conditions limit a search, or empty if they do not limit it. */
     private static Optional<Set<CardId>> cards(List<SearchPredicate> filters) {
         return filters.stream().flatMap(condition -> condition.cards().stream()).reduce((one, other) -> {
             Set<CardId> both = new HashSet<>(one);
@@ -254,8 +254,8 @@ public record ResourceSearch(
     }
 
     /**
-     * Returns the cards covered by a count-only search, or none if there are too many. A count over few people
-     * discloses something about each of them.
+     * Returns the cards to audit for a search that returns only a count, or none if there are too many. A count over
+     * few patients discloses something about each of them.
      */
     private static Set<CardId> countedCards(List<Match> matches, PageRequest page) {
         Set<CardId> cards = page.count() > 0
@@ -265,8 +265,8 @@ public record ResourceSearch(
     }
 
     /**
-     * Continues the scan after the previous page until it finds one more match than fits on the page, or reaches the
-     * scan limit.
+     * Returns the next page by scanning resources in the order of their changes. The scan stops when it has one more
+     * match than fits on the page, or at the limit of examined resources.
      */
     private SearchResult scanInChangeOrder(SearchQuery query, List<SearchPredicate> filters) {
         ChangeScan scan = new ChangeScan(resources, query);

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
  */
 record SearchPredicates(ResourceRepository resources, String baseUrl, Optional<Set<CardId>> visible) {
     /**
-     * The parameters that refer to the patient. All Patients on a card are the same person, and the whole card is about
-     * that person.
+     * The search parameters that refer to the patient. They match a whole card, because all its entries are about the
+     * same patient.
      */
     private static final Set<String> PATIENT_PARAMETERS = Set.of("patient", "subject", "beneficiary");
 
@@ -42,7 +42,10 @@ record SearchPredicates(ResourceRepository resources, String baseUrl, Optional<S
                 : reference(criterion);
     }
 
-    /** Returns whether this parameter matches everything on the cards of the Patient that it names. */
+    /**
+     * Returns whether a reference search parameter is {@code patient}, {@code subject} or {@code beneficiary}. Such a
+     * parameter matches every resource on the named Patient's cards.
+     */
     static boolean isPatientParameter(SearchParameter reference) {
         return PATIENT_PARAMETERS.contains(reference.name());
     }
@@ -106,8 +109,8 @@ record SearchPredicates(ResourceRepository resources, String baseUrl, Optional<S
     }
 
     /**
-     * Adds, for each card, the reference strings that can point to the target: local ones for its own card, and the
-     * global one for other cards.
+     * Adds the reference strings that can point to a target resource, by card. Its own card uses the card-local id.
+     * Other cards use the consortium-wide id.
      */
     private void addReferenceTexts(StoredResource target, Map<CardId, Set<String>> texts) {
         texts.computeIfAbsent(target.card(), card -> new HashSet<>())

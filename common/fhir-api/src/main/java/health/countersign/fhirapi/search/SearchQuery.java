@@ -38,7 +38,10 @@ public record SearchQuery(
     /** The parameter that gives the start of the next page. */
     static final String CURSOR = "_cursor";
 
-    /** Parameters that are accepted but ignored: JSON is the only format, and it is returned as it was signed. */
+    /**
+     * The parameters that are accepted but ignored. JSON is the only format, and resources keep the formatting with
+     * which they were signed.
+     */
     private static final Set<String> IGNORED = Set.of("_format", "_pretty");
 
     private static final String FORWARD = "_include";

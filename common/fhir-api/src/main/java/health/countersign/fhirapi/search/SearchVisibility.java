@@ -35,8 +35,8 @@ public record SearchVisibility(Predicate<Section> reads, boolean behind, boolean
     }
 
     /**
-     * Throws a 403 problem if this organization cannot read the section of the type, because an empty result would be
-     * misleading.
+     * Throws a 403 error if this organization may not read the section that holds a resource type. Returning an empty
+     * result instead would be misleading.
      */
     void require(String type) {
         if (!reads(type)) {

@@ -21,7 +21,7 @@ public record SearchWarning(String type, String code, String text) {
         return new SearchWarning(
                 "incomplete",
                 "view-behind",
-                "The event log or the ledger is unavailable, so recent entries may be missing.");
+                "Recent entries may be missing, because this server cannot reach Kafka or the ledger.");
     }
 
     static SearchWarning partial(Cause cause) {
@@ -30,8 +30,7 @@ public record SearchWarning(String type, String code, String text) {
                 cause.wire(),
                 switch (cause) {
                     case HISTORY_NOT_SHARED ->
-                        "The card was handed over to this organization without its earlier history, so"
-                                + " older entries may be missing.";
+                        "Older entries may be missing, because this organization became a party of the" + " card without access to its earlier history.";
                     case NO_LONGER_PARTY ->
                         "This organization is no longer a party to the card, so newer entries are not included.";
                     case READER_ONLY, NO_LONGER_READER ->

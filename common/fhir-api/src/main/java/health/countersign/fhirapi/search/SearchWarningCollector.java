@@ -51,7 +51,7 @@ final class SearchWarningCollector {
         changes.map(PendingEntry::change).forEach(undecided::add);
     }
 
-    /** Records a section that this organization cannot read, so it cannot know what is missing from it. */
+    /** Records that this organization may not read a section, so the response cannot include that section's entries. */
     void addClosed(Section section) {
         closed.add(section);
     }
@@ -68,7 +68,7 @@ final class SearchWarningCollector {
             warnings.add(new SearchWarning(
                     "incomplete",
                     "undecided",
-                    "These changes are still awaiting a decision: " + formatIds(undecided) + "."));
+                    "The response may be incomplete, because these changes have not been committed yet: " + formatIds(undecided) + "."));
         }
         if (!closed.isEmpty()) {
             warnings.add(new SearchWarning(

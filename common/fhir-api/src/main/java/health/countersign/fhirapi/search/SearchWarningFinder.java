@@ -29,15 +29,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the reasons why a response may be incomplete: undecided changes, unreadable content, and sections that this
- * organization cannot read.
+ * Finds the reasons why a response may be incomplete: changes that are still pending, unreadable content, and sections
+ * that this organization may not read.
  */
 record SearchWarningFinder(Session session, SearchVisibility visibility) {
     private static final String PATIENT = "Patient";
     /** The maximum number of changes that are examined when a search names no patient. */
     private static final int MAX_EXAMINED = 200;
 
-    /** Returns the warnings for a search of one type, including the types that its includes add. */
+    /**
+     * Returns the warnings that a search result may be incomplete. They also cover the resource types added by {@code
+     * _include} and {@code _revinclude}.
+     */
     List<SearchWarning> of(SearchQuery query, SearchResult searchResult) {
         String type = query.type().orElseThrow();
         SearchWarningCollector collector = new SearchWarningCollector();
@@ -67,8 +70,8 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
     }
 
     /**
-     * Collects the warnings about patient identity. Patient entries that have not arrived may contain links to more
-     * cards.
+     * Collects warnings that the patients of these cards may have other cards. Unreadable changes to the identity
+     * section also cause a warning, because they may link more cards.
      */
     private void collectIdentity(SearchWarningCollector collector, Set<CardId> cards) {
         collector.addUnreadable(cards.stream()
@@ -77,7 +80,10 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
         collector.addIdentityWarnings(new IdentityWarnings(session).of(cards));
     }
 
-    /** Collects the warnings for the types along each chain, because missing data at any step can hide matches. */
+    /**
+     * Collects the warnings for each resource type in a chained search parameter, because missing data at any step can
+     * hide matches.
+     */
     private void collectForChains(SearchWarningCollector collector, String type, ResourceSearch.Scope scope) {
         Set<CardId> cards = new HashSet<>(scope.cards());
         cards.addAll(scope.chainResult().evaluatedCards());
@@ -102,7 +108,7 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
                 .filter(type -> include.target().map(type::equals).orElse(true));
     }
 
-    /** Returns the warnings for a resource that was not found. */
+    /** Returns the warnings to send with a 404, which explain why the resource may exist although it was not found. */
     List<SearchWarning> of(String type, String name) {
         SearchWarningCollector collector = new SearchWarningCollector();
         if (SectionTable.r4().supports(type)) {
@@ -176,8 +182,8 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
     }
 
     /**
-     * Returns the entries of undecided changes. This includes changes that expired without a decision, because their
-     * authors may propose them again.
+     * Returns the entries of changes that have been neither committed nor refused. This includes expired changes,
+     * because their authors may propose them again.
      */
     private Stream<PendingEntry> undecided(CardId card, Section section) {
         return Stream.concat(
@@ -191,8 +197,8 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
     }
 
     /**
-     * Collects the warnings for a search that names no known card. An unknown reference target may be a Patient that is
-     * undecided or unreadable.
+     * Collects the warnings for a search that is not limited to known cards. If the search references an unknown id, it
+     * also checks whether that is a Patient whose change is pending or unreadable.
      */
     private void collectForAllCards(
             SearchWarningCollector collector, SearchQuery query, Predicate<StoredResource> filter) {
@@ -217,8 +223,8 @@ record SearchWarningFinder(Session session, SearchVisibility visibility) {
     }
 
     /**
-     * Returns the pending entries that may match. If the list reached the limit, returns all of them, because a match
-     * may be among those not examined.
+     * Returns the pending entries that may match a search. If the list was cut off at its size limit, all entries are
+     * returned, because a match may be among those that were cut off.
      */
     private static Stream<PendingEntry> possibleMatches(List<PendingEntry> changes, Predicate<StoredResource> filter) {
         return changes.stream()

@@ -54,7 +54,10 @@ record SortOrder(List<Key> keys) {
                 .toList());
     }
 
-    /** Returns whether the results are in change order, which the store can supply without sorting. */
+    /**
+     * Returns whether the results are unsorted or sorted only by {@code _lastUpdated}. The database can supply that
+     * order without sorting.
+     */
     boolean isByChange() {
         return keys.isEmpty()
                 || (keys.size() == 1 && keys.get(0).parameter().name().equals(LAST_UPDATED));

@@ -41,7 +41,10 @@ final class BatchWriter {
     /** The indexes of the entries that were submitted in one change. */
     private record SubmittedGroup(List<Integer> indexes, ChangeId change) {}
 
-    /** Submits one change for each group of entries, follows them all, and repeats this for the entries that remain. */
+    /**
+     * Submits one change for each group of entries and waits for all outcomes. It then repeats this for the entries
+     * that must be submitted again.
+     */
     Future<Completion> write(List<List<Integer>> groups) {
         List<SubmittedGroup> sent = new ArrayList<>();
         List<List<Integer>> retries = new ArrayList<>();
@@ -69,7 +72,10 @@ final class BatchWriter {
         });
     }
 
-    /** Handles entries for which nothing was signed. If a single entry may be the cause, submits the two halves. */
+    /**
+     * Handles a group of entries that could not be submitted. If one entry may be the cause, it splits the group in
+     * half and submits each half.
+     */
     private Future<Void> handleNotSubmitted(List<Integer> group, List<SubmittedGroup> sent, SubmitResult result) {
         if (result instanceof SubmitResult.Refused refused
                 && (group.size() == 1 || !isAboutContent(refused.problem()))) {
@@ -89,7 +95,9 @@ final class BatchWriter {
         return results.recordExisting(group.get(0), ((SubmitResult.ResourceExists) result).resource());
     }
 
-    /** Submits a conditional entry again when the change of a concurrent request with the same condition is decided. */
+    /**
+     * Waits for the outcome of a concurrent conditional write with the same search, and then submits the entry again.
+     */
     private Future<Void> submitAfter(ChangeId other, List<Integer> group, List<SubmittedGroup> sent) {
         return writer.follow(other, bundle.sender().deadline()).compose(outcome -> {
             if (outcome instanceof ChangeOutcome.Undecided) {

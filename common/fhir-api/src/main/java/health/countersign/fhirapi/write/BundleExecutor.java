@@ -17,18 +17,21 @@ public final class BundleExecutor {
     private final IdempotentSubmitter submitter;
     private final EntryResults results;
 
-    /** How the execution of a plan ended. */
+    /** The result of writing a Bundle: either it is done, or it must be planned again. */
     public enum Completion {
         /** Every planned entry has its response. */
         DONE,
-        /** A concurrent request was first. Nothing was written, and the Bundle must be planned again. */
+        /**
+         * A concurrent request changed the data that the plan relied on. Nothing was written, and the Bundle must be
+         * planned again.
+         */
         PLAN_OBSOLETE
     }
 
     /**
      * Creates an executor for a planned Bundle.
      *
-     * @param planStored whether the plan was stored when the same Bundle was received earlier
+     * @param planStored whether the plan is the stored one from an earlier attempt at the same Bundle
      */
     public BundleExecutor(
             PlannedBundle bundle, FhirWriter writer, StoreExecutor store, InstantSource clock, boolean planStored) {
@@ -62,14 +65,18 @@ public final class BundleExecutor {
         return results.byIndex();
     }
 
-    /** Returns whether any change was not decided in time. */
+    /**
+     * Returns whether any entry has no final result yet, because its change is still pending or its failure can be
+     * retried.
+     */
     public boolean isUndecided() {
         return results.isUndecided();
     }
 
     /**
-     * Releases the request keys after the client has its response, so that the same Bundle counts as a new request. If
-     * anything is undecided, the keys are retained and a retry joins the pending changes.
+     * Releases the Bundle's idempotency keys after the client has its response, so that the same Bundle is then treated
+     * as a new request. If any entry has no final result, the keys are kept, so that a retry waits for the same
+     * changes.
      */
     public void releaseKeys() {
         if (!isUndecided()) {

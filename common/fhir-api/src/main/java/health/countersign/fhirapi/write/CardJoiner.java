@@ -17,17 +17,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Links the two cards of a person whom two organizations registered concurrently. The organization that opened the
- * later card proposes the link on both cards, only once, so a link that is later removed stays removed. The same task
- * keeps the Consents of linked cards in sync.
+ * Links the two cards of a patient whom two organizations registered concurrently. The organization that created the
+ * second card proposes the link on both cards. It does so only once, so a removed link stays removed. The same periodic
+ * task keeps the Consents of linked cards in sync.
  */
 public record CardJoiner(LocalMember self, StoreExecutor store, Submitter submitter, ConsentCopier consents) {
     private static final int BATCH_SIZE = 200;
     private static final Logger LOG = LoggerFactory.getLogger(CardJoiner.class);
 
     /**
-     * Starts the periodic task. Call it only after this organization has caught up, or it may propose the same links
-     * again.
+     * Starts the periodic task that links duplicate cards. Call it only after the local database has caught up, or it
+     * may propose the same links again.
      */
     public void start(PeriodicTasks periodicTasks) {
         periodicTasks.every(
@@ -46,7 +46,8 @@ public record CardJoiner(LocalMember self, StoreExecutor store, Submitter submit
     }
 
     /**
-     * Proposes a link. A link that this organization may not propose is skipped; a user can still create it manually.
+     * Proposes a link between two cards of the same patient. If this organization may not propose it, the link is
+     * skipped; a user can still create it manually.
      */
     private Future<Void> propose(Link link) {
 
@@ -56,7 +57,7 @@ public record CardJoiner(LocalMember self, StoreExecutor store, Submitter submit
             LOG.atWarn()
                     .addKeyValue("card", link.card())
                     .addKeyValue("failure", failure.getClass().getSimpleName())
-                    .log("failed to link two cards of the same person");
+                    .log("failed to link two cards of the same patient");
             return refused ? Future.succeededFuture() : Future.failedFuture(failure);
         });
     }

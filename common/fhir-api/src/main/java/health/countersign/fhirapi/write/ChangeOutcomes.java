@@ -22,7 +22,10 @@ import java.util.regex.Pattern;
 
 /** Looks up the outcome of changes and converts refusals to problems that FHIR clients understand. */
 public record ChangeOutcomes(ProposalReport reports) {
-    /** Matches a JSON pointer into an entry of a change. */
+    /**
+     * The pattern of a JSON pointer into an entry of a change. Its groups are the entry's index and the path within the
+     * entry.
+     */
     private static final Pattern ENTRY_POINTER = Pattern.compile("/entries/(\\d{1,3})/?(.*)");
 
     ChangeOutcome of(Session session, ChangeId change) {
@@ -58,7 +61,7 @@ public record ChangeOutcomes(ProposalReport reports) {
             case "stale" -> Problem.of(412, code, "Version conflict", sentence);
             case "refused" -> refused(report, Problem.of(422, code, "Refused by other organizations", sentence));
             case "expired" ->
-                Problem.of(504, code, "Deadline exceeded", sentence).asRetryable();
+                Problem.of(504, code, "Approval deadline exceeded", sentence).asRetryable();
             default -> Problem.of(422, code, "Change not committed", sentence);
         };
     }

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Finds people who certainly have two cards and builds the entries that link those cards. */
+/** Finds pairs of cards that certainly belong to the same patient, and builds the Patient entries that link them. */
 final class DuplicateCardFinder {
     private static final String PATIENT = "Patient";
 
@@ -49,7 +49,7 @@ final class DuplicateCardFinder {
         this.self = self;
     }
 
-    /** An entry on a card stating that another card is about the same person. */
+    /** A Patient entry for one card, stating that another card belongs to the same patient. */
     record Link(CardId card, Content.Entry entry) {
         Submission submission() {
             return Submission.of(card, "", entry, ResourceWrite.DEADLINE, Optional.empty());
@@ -57,8 +57,8 @@ final class DuplicateCardFinder {
     }
 
     /**
-     * Returns the links that this organization must propose for these Patients because it opened the later of two
-     * cards.
+     * Returns the links to propose for Patients that have a duplicate card. It covers only pairs in which this
+     * organization created the newer card.
      */
     List<Link> links(List<StoredResource> patients) {
         List<Link> links = new ArrayList<>();
@@ -95,8 +95,8 @@ final class DuplicateCardFinder {
     }
 
     /**
-     * Returns whether a link to the patient is already proposed on the card. A merge of two patients may send both
-     * links at once, and one is committed first.
+     * Returns whether a pending change on the card already links to the given Patient. This happens when a patient
+     * merge sends the links for both cards at once, and one is committed first.
      */
     private boolean hasPendingLink(CardId card, StoredResource patient) {
         String name = PATIENT + "/" + ResourceIndex.globalId(patient.card(), PATIENT, patient.id());
@@ -126,8 +126,9 @@ final class DuplicateCardFinder {
     }
 
     /**
-     * Builds the link as a separate Patient resource, so that a nightly re-import of the other Patients does not remove
-     * it. Its link to a Patient on the same card shows reviewers that it is the same person.
+     * Builds a link to another card as a separate Patient resource, so that a nightly re-import of the real Patient
+     * does not remove it. The resource also links to a Patient on its own card, which shows reviewers that it is about
+     * the same patient.
      */
     private Link link(StoredResource source, StoredResource target) {
         String id = UUID.nameUUIDFromBytes(

@@ -25,7 +25,7 @@ final class EntryResults {
     private final StoreExecutor store;
     private final ResponseEntries responses;
     private final Map<Integer, ObjectNode> results = new HashMap<>();
-    /** The response for further entries of each card whose opening was refused. */
+    /** For each card that could not be created, the response that its remaining entries get. */
     private final Map<CardId, ObjectNode> failedCards = new HashMap<>();
 
     private boolean undecided;
@@ -46,7 +46,7 @@ final class EntryResults {
         return undecided;
     }
 
-    /** Refuses these entries if the opening of their card was refused, and returns whether it was. */
+    /** Gives these entries an error response if their card could not be created. Returns whether it did. */
     boolean refuseIfCardFailed(List<Integer> group) {
         ObjectNode response = failedCards.get(bundle.write(group.get(0)).card());
         if (response != null) {
@@ -56,8 +56,8 @@ final class EntryResults {
     }
 
     /**
-     * Records a failure for these entries. A retryable failure leaves the Bundle undecided, so that a retry completes
-     * the remaining work.
+     * Records an error response for these entries. If the error is retryable, the Bundle is marked as unfinished, so
+     * that a retry completes the remaining work.
      */
     void refuse(List<Integer> group, Problem problem) {
         undecided |= problem.retryable();
@@ -72,7 +72,10 @@ final class EntryResults {
         });
     }
 
-    /** Marks these entries as undecided. A retry of the same Bundle resumes with this change. */
+    /**
+     * Records that the change with these entries is still pending. A retry of the same Bundle waits for that change
+     * again.
+     */
     void markUndecided(List<Integer> indexes, ChangeId change) {
         undecided = true;
         indexes.forEach(index -> results.put(index, ResponseEntries.undecided(change)));
@@ -102,8 +105,8 @@ final class EntryResults {
     }
 
     /**
-     * Returns the written version of an entry. A single resource is not looked up by name, because an earlier release
-     * may have assigned its id.
+     * Returns the version that was written for an entry. For a single-resource request, it takes the only version
+     * instead of matching by id, because an earlier release may have assigned a different id.
      */
     private WrittenVersion version(int index, Map<String, WrittenVersion> all) {
         return isSingle()

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Submits client writes idempotently and follows each change until it is decided. Confined to one event loop. */
+/** Submits the writes of FHIR clients idempotently, and waits for each change's outcome. Confined to one event loop. */
 public final class FhirWriter {
     private final LocalMember self;
     private final StoreExecutor store;
@@ -60,7 +60,7 @@ public final class FhirWriter {
     /**
      * The deadlines of a submission, in epoch milliseconds.
      *
-     * @param until the admission deadline; a change that would have to wait beyond it is rejected
+     * @param until the time until which a change may wait under overload before it is rejected
      * @param referenceDeadline the deadline for referenced entries to arrive from other organizations
      */
     record Deadlines(long until, long referenceDeadline) {}
@@ -75,7 +75,7 @@ public final class FhirWriter {
         return self.epoch().allows(ProtocolFeature.GROUPS);
     }
 
-    /** Returns the change that currently holds the request key, if any. */
+    /** Returns the stored result of an earlier request with this idempotency key, if the key is still valid. */
     public Future<Optional<StoredResult>> findExisting(RequestKey requestKey) {
         Set<ChangeId> done = Set.copyOf(answered);
         return store.read(session -> new IdempotencyKeyTable(session)
@@ -84,13 +84,13 @@ public final class FhirWriter {
     }
 
     /**
-     * Submits a change, or fails with {@link IdempotencyKeyTable.DuplicateRequestException} if one of its request keys
-     * is taken. It does not wait for the event log, so a client gets a timely response even while the log is slow or
+     * Submits a change, or fails with {@link IdempotencyKeyTable.DuplicateRequestException} if one of its idempotency
+     * keys is in use. It does not wait for Kafka, so a client gets a timely response even while Kafka is slow or
      * unavailable.
      *
-     * @param group one change, or a group whose last change is the one to follow
-     * @param requestKeys the request keys, each with the data to store under it
-     * @param precondition runs on the store's writer thread and throws if the change must not be created
+     * @param group one change, or an atomic group whose last change represents it
+     * @param requestKeys the idempotency keys, each with the data to store under it
+     * @param precondition runs on the database's writer thread and throws if the change must not be created
      */
     Future<ChangeId> submit(
             List<Submission> group,
@@ -135,7 +135,8 @@ public final class FhirWriter {
     }
 
     /**
-     * Returns one message for each component of this service that is currently unavailable and may prevent a decision.
+     * Returns one message for each currently unavailable component, such as Kafka, that may keep a change from being
+     * committed.
      */
     public Future<List<String>> outages() {
         return waiters.outages();
@@ -156,8 +157,8 @@ public final class FhirWriter {
     }
 
     /**
-     * Releases the request keys of a change after the client has its response. An identical request then counts as a
-     * new one.
+     * Releases the idempotency keys of a change after the client has its response. An identical request is then treated
+     * as a new one.
      */
     void releaseKeys(ChangeId change, Set<RequestKey> requestKeys) {
         answered.add(change);

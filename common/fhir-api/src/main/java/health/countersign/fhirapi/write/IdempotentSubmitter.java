@@ -24,24 +24,31 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Submits the entries of one Bundle so that repeating the request creates no second change. Each change holds request
- * keys until the client has its response. Confined to one event loop.
+ * Submits the entries of one Bundle so that repeating the request creates no second change. Each change holds
+ * idempotency keys until the client has its response. Confined to one event loop.
  */
 final class IdempotentSubmitter {
     private static final Bytes EMPTY = Bytes.of(new byte[0]);
 
     private final PlannedBundle bundle;
     private final FhirWriter writer;
-    /** Shared by all changes of the Bundle, because a large Bundle may contain many references that never resolve. */
+    /**
+     * The deadlines that all changes of the Bundle share. With a timeout per change, a large Bundle with many
+     * unresolvable references would wait too long.
+     */
     private final Deadlines deadlines;
 
-    /** The key of the whole Bundle, under which its plan is stored. */
+    /** The idempotency key of the whole Bundle. The Bundle's write plan is stored under it. */
     private final RequestKey bundleKey;
 
     private final Map<ChangeId, Set<RequestKey>> heldKeys = new HashMap<>();
     private boolean planStored;
 
-    /** @param planStored whether the plan was stored when the same Bundle was received earlier */
+    /**
+     * Creates a submitter for one Bundle.
+     *
+     * @param planStored whether the plan is the stored one from an earlier attempt at the same Bundle
+     */
     IdempotentSubmitter(PlannedBundle bundle, FhirWriter writer, InstantSource clock, boolean planStored) {
         this.bundle = bundle;
         this.writer = writer;
@@ -51,7 +58,10 @@ final class IdempotentSubmitter {
         this.planStored = planStored;
     }
 
-    /** Rolls back the store transaction of a submission whose precondition no longer holds. */
+    /**
+     * Exception that rolls back a submission's database transaction, because a concurrent request has created the same
+     * resource or card.
+     */
     private static final class Rollback extends RuntimeException {
         private final transient SubmitResult result;
 
@@ -62,10 +72,11 @@ final class IdempotentSubmitter {
     }
 
     /**
-     * Submits one change for each group, all atomically, or joins the change of an identical earlier request. The
-     * future fails only for an internal error.
+     * Submits one change for each group of entries, all atomically. If an identical earlier request already did so, its
+     * change is returned instead. The future fails only for an internal error.
      *
-     * @param round the number of earlier rounds of resubmission; it tells a resubmission from a repeated request
+     * @param round the number of earlier rounds of resubmission; it distinguishes a resubmission from a repeated
+     *     request
      */
     Future<SubmitResult> submit(List<List<Integer>> groups, int round) {
         List<Integer> indexes = groups.stream().flatMap(List::stream).toList();
@@ -83,7 +94,7 @@ final class IdempotentSubmitter {
                 });
     }
 
-    /** Releases the request keys, so that the same Bundle counts as a new request. */
+    /** Releases the Bundle's idempotency keys, so that the same Bundle is then treated as a new request. */
     void releaseKeys() {
         heldKeys.forEach(writer::releaseKeys);
     }
@@ -106,7 +117,10 @@ final class IdempotentSubmitter {
                 .map(SubmitResult.Submitted::new);
     }
 
-    /** Checks, on the store's writer thread, whether a concurrent request has created what the plan found absent. */
+    /**
+     * Checks whether a concurrent request has meanwhile created a resource or card that this Bundle is about to create.
+     * Runs on the database's writer thread.
+     */
     private Optional<SubmitResult> findConflict(
             Session session, List<ConditionalWrite> conditions, List<Integer> indexes) {
         Optional<SubmitResult> existing = conditions.stream()
@@ -122,7 +136,10 @@ final class IdempotentSubmitter {
                         : new SubmitResult.PlanObsolete());
     }
 
-    /** Returns whether a person already has another card. Two requests may register the same person concurrently. */
+    /**
+     * Returns whether these entries would create a card for a patient who has one by now. Two requests may register the
+     * same patient concurrently.
+     */
     private boolean opensSecondCard(Session session, List<Integer> indexes) {
         PatientCardFinder people =
                 new PatientCardFinder(session, bundle.sender().caller().organization());
@@ -139,7 +156,8 @@ final class IdempotentSubmitter {
             return Future.succeededFuture(rollback.result);
         }
         if (failure instanceof DuplicateRequestException duplicate) {
-            // A key that is not one of this Bundle is the condition of another request.
+            // If the key in use is not this Bundle's own, another request is running a conditional create with the same
+            // search.
             boolean sameRequest =
                     duplicate.key().equals(key.key()) || duplicate.key().equals(bundleKey.key());
             ChangeId change = duplicate.result().change();
@@ -150,8 +168,8 @@ final class IdempotentSubmitter {
     }
 
     /**
-     * Joins a change that an identical request created. Without that request's plan we cannot map the change to Bundle
-     * entries, so the caller must plan again.
+     * Reuses the change that an identical request created. That needs the other request's stored plan, to map the
+     * change to Bundle entries. Without it, the caller is told to plan again.
      */
     private SubmitResult join(ChangeId change) {
         return planStored ? new SubmitResult.Submitted(change) : new SubmitResult.PlanObsolete();

@@ -7,7 +7,9 @@ import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.ResourceWrite;
 import java.util.List;
 
-/** A Bundle together with its plan. Entries are identified by their index in the plan. */
+/**
+ * A Bundle together with the plan of what to write for each entry. Entries are identified by their index in the plan.
+ */
 public record PlannedBundle(BundleRequest request, BundlePlan plan) {
     Sender sender() {
         return request.sender();

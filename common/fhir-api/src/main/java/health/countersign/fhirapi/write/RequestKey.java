@@ -12,10 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /**
- * The idempotency key of a change. It is valid until the client has received its response, so that a retried request
- * joins the change in progress.
+ * The idempotency key that the server derives for a FHIR write. It is valid until the client has received its response,
+ * so that a retried request reuses the change in progress.
  *
- * @param undecidedOnly whether the key is valid only while its change is undecided
+ * @param undecidedOnly whether the key is valid only while its change is pending
  */
 public record RequestKey(IdempotencyKeyTable.Key key, boolean undecidedOnly) {
     /** Returns the key of a request, derived from the caller and the full request text. */

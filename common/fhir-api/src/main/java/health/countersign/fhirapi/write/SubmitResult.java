@@ -20,9 +20,12 @@ sealed interface SubmitResult {
     /** The resource of a conditional write was created after the Bundle was planned. */
     record ResourceExists(StoredResource resource) implements SubmitResult {}
 
-    /** Another request's undecided change creates the resource of a conditional write. */
+    /** Another request's pending change is about to create the resource that a conditional write searches for. */
     record ResourcePending(ChangeId change) implements SubmitResult {}
 
-    /** A concurrent request made the plan obsolete. No change has been created from the plan. */
+    /**
+     * A concurrent request changed the data that the Bundle's write plan relied on. Nothing was submitted, and the
+     * Bundle must be planned again.
+     */
     record PlanObsolete() implements SubmitResult {}
 }

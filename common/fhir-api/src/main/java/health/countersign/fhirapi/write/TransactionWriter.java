@@ -34,7 +34,10 @@ record TransactionWriter(PlannedBundle bundle, IdempotentSubmitter submitter, Fh
         });
     }
 
-    /** Waits for the change of a concurrent request. Its outcome decides what a condition of this Bundle matches. */
+    /**
+     * Waits for the outcome of a concurrent request's change, so that this Bundle can be planned again. That outcome
+     * determines what a conditional write in this Bundle matches.
+     */
     private Future<Completion> awaitOther(ChangeId change) {
         return writer.follow(change, bundle.sender().deadline())
                 .compose(outcome -> outcome instanceof ChangeOutcome.Undecided

@@ -1,2 +1,5 @@
-/** Submits planned writes idempotently and follows them to their outcome. Start with {@code BundleExecutor}. */
+/**
+ * Submits the planned writes of FHIR requests idempotently and waits for their outcome. Start with {@code
+ * BundleExecutor}.
+ */
 package health.countersign.fhirapi.write;

@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A link between cards whose Patients contradict each other needs a confirmation by another party. */
+/**
+ * Checks that a link between two cards with conflicting Patient data takes effect only after a second party confirms
+ * it.
+ */
 class LinkReviewTest extends LinkedCardsFixture {
     private static final View UNCONFIRMED = View.of(1, "link-unconfirmed");
 

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.function.Uncheck;
 
-/** Opens and links cards in an {@link InMemoryConsortium}, and reads them as FHIR clients do. */
+/** Creates and links cards in an {@link InMemoryConsortium}, and reads them as FHIR clients do. */
 abstract class LinkedCardsFixture extends InMemoryConsortiumTestBase {
     static final String A = "hospital-a";
     static final String B = "hospital-b";
@@ -52,7 +52,7 @@ abstract class LinkedCardsFixture extends InMemoryConsortiumTestBase {
                 Stream.of(organizations).sorted().map(OrganizationId::new).toList());
     }
 
-    /** Opens a card with {@code Patient/p1} and one Observation. */
+    /** Creates a card with {@code Patient/p1} and one Observation. */
     CardId open(Parties parties, String demographics) {
         CardId card = CardId.random();
         writeApproved(
@@ -71,7 +71,7 @@ abstract class LinkedCardsFixture extends InMemoryConsortiumTestBase {
                 .hasOnlyElementsOfType(ReviewResponse.Approval.class);
     }
 
-    /** Links two cards as a source system does, without a person's decision. */
+    /** Links two cards as a source system does, without a manual review. */
     void link(String author, CardId one, CardId other) {
         writeApproved(author, InMemoryConsortium.change(one, linkEntry(other, "")));
         writeApproved(author, InMemoryConsortium.change(other, linkEntry(one, "")));
@@ -104,7 +104,7 @@ abstract class LinkedCardsFixture extends InMemoryConsortiumTestBase {
                 .forEach(change -> writeApproved(organization, change));
     }
 
-    /** Runs the migration on the current data, as an upgrade from a release without link reviews does. */
+    /** Reruns the database migration that introduced link reviews, to simulate an upgrade from an older release. */
     void migrateAgain(String... organizations) {
         String script = Uncheck.get(
                 () -> IOUtils.resourceToString("/health/countersign/store/migration/view/V25__link_review.sql", UTF_8));

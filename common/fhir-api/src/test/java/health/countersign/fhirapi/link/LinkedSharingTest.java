@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Consents, emergencies and handovers apply to all cards of one person. */
+/** Checks that consents, emergency access and changes of parties apply to all linked cards of a patient. */
 class LinkedSharingTest extends LinkedCardsFixture {
     private static final OrganizationId READER = new OrganizationId(CLINIC);
 
@@ -43,7 +43,10 @@ class LinkedSharingTest extends LinkedCardsFixture {
         link(A, first, second);
     }
 
-    /** Runs the background task of every hospital until it has nothing to do, and returns the number of changes. */
+    /**
+     * Runs each medical organization's task that copies Consents between linked cards, until nothing is left to copy.
+     * Returns the number of changes.
+     */
     private int copyConsents(CardId... cards) {
         int changes = 0;
         for (int round = 0; round < 3; round++) {

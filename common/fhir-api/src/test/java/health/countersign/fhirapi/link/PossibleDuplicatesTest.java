@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Similar cards cause a warning until a person decides, once for all organizations, whether they are one person. */
+/**
+ * Checks that similar cards cause a warning until a user decides whether they belong to the same patient. One decision
+ * applies to all organizations.
+ */
 class PossibleDuplicatesTest extends LinkedCardsFixture {
     private static final View WARNED = View.of(1, "possibly-same-person");
 

@@ -52,7 +52,7 @@ public class BundleCardResolverTest {
         ida = card("ida", "'identifier':[{'system':'urn:mrn','value':'4811'}],'name':[{'text':'Ida'}]");
     }
 
-    /** Opens a card at hospital-a with this Patient. */
+    /** Creates a card at hospital-a with this Patient. */
     private CardId card(String id, String fields) {
         return consortium.openCard("hospital-a", InMemoryConsortium.entry("Patient", id, fields.replace('\'', '"')));
     }

@@ -99,7 +99,10 @@ public class FeedTest extends NightlyExportFixture {
                 .containsExactly("428");
     }
 
-    /** Also covers the timestamp formats found in files: without a time zone, or without a time. */
+    /**
+     * An older version of a resource must not replace a newer one. The test also covers timestamps without a time zone
+     * or without a time, as found in imported files.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"2026-03-03T01:00:00Z", "2026-03-03T01:00:00", "2026-03-03"})
     void ignoresOlderVersionSentLaterOrInSameBundle(String earlier) {
@@ -131,7 +134,7 @@ public class FeedTest extends NightlyExportFixture {
         });
     }
 
-    /** Starts from entries as earlier releases stored them. */
+    /** The first import after an upgrade must recognize the entries that earlier releases stored under other ids. */
     @ParameterizedTest
     @CsvSource({
         "hospital-a, k1, FILE",

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two hospitals register the same person concurrently. The two cards are read as one as soon as each card links to the
- * other.
+ * Tests two hospitals that register the same patient concurrently. The two cards are read as one as soon as each card
+ * links to the other.
  */
 class JoinedCardsTest extends InMemoryConsortiumTestBase {
     private static final String ADA = "\"identifier\":[{\"system\":\"urn:ssn\",\"value\":\"7\"}],"

@@ -11,12 +11,15 @@ final class BirthDateComparison {
 
     private BirthDateComparison() {}
 
-    /** Returns empty if either birth date is unknown. */
+    /** Compares the birth dates of two Patients. Returns how well they agree, or empty if either is unknown. */
     static Optional<IdentityReason> finding(JsonNode one, JsonNode other) {
         return birthDate(one).flatMap(date -> birthDate(other).map(otherDate -> compare(date, otherDate)));
     }
 
-    /** Returns the birth date, unless it is a placeholder or the estimate for an unidentified patient. */
+    /**
+     * Returns the Patient's birth date. Returns empty if it is missing, is a placeholder such as 1900-01-01, or is only
+     * an estimate for an unidentified patient.
+     */
     static Optional<String> birthDate(JsonNode patient) {
         return Optional.of(patient.path("birthDate").asText(""))
                 .filter(date -> !date.isEmpty() && !Placeholders.isBirthDate(date))
@@ -34,7 +37,10 @@ final class BirthDateComparison {
                 : IdentityReason.BIRTH_DATE_DIFFERS;
     }
 
-    /** A typing error changes the day, the month or one keystroke of the year, or it swaps day and month. */
+    /**
+     * Returns whether two dates probably differ by a typing error: only in the day, only in the month, by one keystroke
+     * in the year, or by swapped day and month.
+     */
     private static boolean isTypingError(String[] date, String[] other) {
         boolean sameMonth = date[1].equals(other[1]);
         boolean sameDay = date[2].equals(other[2]);

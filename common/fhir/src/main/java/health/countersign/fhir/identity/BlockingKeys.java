@@ -7,15 +7,19 @@ import java.util.stream.Collectors;
 import org.apache.commons.codec.language.DoubleMetaphone;
 
 /**
- * Derives the keys under which a Patient is indexed for matching. Only Patients that share a key are compared, so the
- * keys overlap: one wrong field never changes all of them. Keys contain patient data and must stay in the read model.
+ * Derives the keys under which a Patient is indexed for duplicate detection. Only Patients that share a key are
+ * compared. Each Patient gets several keys, so that one wrong field never changes all of them. Keys contain patient
+ * data and must stay in the organization's own database.
  */
 public final class BlockingKeys {
     private static final DoubleMetaphone METAPHONE = new DoubleMetaphone();
 
     private BlockingKeys() {}
 
-    /** Returns the keys of a Patient. A Patient that has only placeholders has none. */
+    /**
+     * Returns the index keys of a Patient. The result is empty if all its values are placeholders, such as the name
+     * Unknown.
+     */
     public static SortedSet<String> of(MatchProfile patient) {
         Set<String> given = phoneticCodes(patient.givenNames());
         Set<String> family = phoneticCodes(patient.familyNames());
@@ -28,13 +32,16 @@ public final class BlockingKeys {
         patient.postalCodes().forEach(code -> names.forEach(name -> keys.add("postal " + code + " " + name)));
         patient.birthDate().ifPresent(date -> {
             keys.add("born " + date);
-            // These keys still work when the date alone is too common, as January 1 is.
+            // Also combine the birth date with each name, in case the date alone is too common, as January 1 is.
             names.forEach(name -> keys.add("born " + date + " " + name));
         });
         return keys;
     }
 
-    /** The pair is sorted, because senders swap given and family names. */
+    /**
+     * Returns the index key for a given name and a family name. The two are sorted, because senders sometimes swap
+     * them.
+     */
     private static String namePair(String one, String other) {
         return one.compareTo(other) <= 0 ? "name " + one + " " + other : namePair(other, one);
     }

@@ -63,7 +63,7 @@ final class IdentifierComparison {
         return findings;
     }
 
-    /** Returns whether the Patients share a value for which at least one of them names no system. */
+    /** Returns whether the Patients share an identifier value that has no system in at least one of them. */
     static boolean shareValueWithoutSystem(JsonNode one, JsonNode other) {
         return hasUnqualifiedValueOf(one, other) || hasUnqualifiedValueOf(other, one);
     }
@@ -99,7 +99,10 @@ final class IdentifierComparison {
         });
     }
 
-    /** Two servers may give one id to two people, so an absolute URL must agree with {@code meta.source}. */
+    /**
+     * Returns whether the reference points to this Patient. Ids are unique only per server, so an absolute URL must
+     * name the server in {@code meta.source}, if the Patient records one.
+     */
     private static boolean refersTo(String reference, JsonNode patient, Set<String> references) {
         Matcher url = PATIENT_URL.matcher(reference);
         if (!url.matches()) {
@@ -113,7 +116,10 @@ final class IdentifierComparison {
         return references.contains(url.group(1)) || references.contains("Patient/" + id);
     }
 
-    /** Returns the references that mean this Patient, including those to the Patients that it links to. */
+    /**
+     * Returns all reference strings that identify this Patient: by id, by identifier, and the targets of its {@code
+     * Patient.link} elements.
+     */
     private static Set<String> references(JsonNode patient) {
         Stream<String> byId = Stream.of(patient.path("id").asText(""))
                 .filter(id -> !id.isEmpty())

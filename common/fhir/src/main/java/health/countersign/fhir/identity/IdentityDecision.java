@@ -28,9 +28,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The result of comparing two Patients: a grade and the findings that led to it.
+ * The result of comparing two Patients.
  *
- * @param reasons the findings for and against one person, in the order of their declaration
+ * @param grade how certain it is that they are the same person
+ * @param reasons the agreements and differences that led to the grade, in enum order
  */
 public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons) {
     private static final List<IdentityReason> DISCREPANCIES = List.of(
@@ -48,7 +49,7 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
         reasons = List.copyOf(reasons);
     }
 
-    /** Grades a set of findings. */
+    /** Decides from the given agreements and differences whether two Patients are the same person. */
     static IdentityDecision of(Collection<IdentityReason> findings) {
         IdentityDecision ungraded = new IdentityDecision(
                 IdentityGrade.DIFFERENT, findings.stream().sorted().toList());
@@ -60,7 +61,7 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
         return grade == IdentityGrade.SAME;
     }
 
-    /** Returns whether at least one of the given findings was made. */
+    /** Returns whether the comparison found at least one of the given agreements or differences. */
     public boolean has(IdentityReason... anyOf) {
         return Arrays.stream(anyOf).anyMatch(reasons::contains);
     }
@@ -75,17 +76,17 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
     }
 
     /**
-     * Returns whether a link or an identifier establishes that the Patients are the same person. Without one, name and
-     * birth date must not select a card: a large hospital knows many namesakes who were born on the same day.
+     * Returns whether the Patients are the same person and a {@code Patient.link} or a shared identifier confirms it.
+     * Name and birth date alone must not select a card, because a large hospital has many patients who share both.
      */
     public boolean isSameByIdentifier() {
         return isSame() && has(LINKED, IDENTIFIER_SHARED, FAMILY_IDENTIFIER_SHARED);
     }
 
     /**
-     * Returns whether a message that addresses a stored patient by identifier may be filed under that patient. The
-     * sender has already chosen the patient, so one typing error or a placeholder name is tolerated. A different family
-     * name is tolerated only if the birth date agrees.
+     * Returns whether an incoming message may be filed under the stored patient that it selects by identifier. One
+     * typing error or a placeholder name is tolerated, because the sender has already chosen the patient. A different
+     * family name is tolerated only if the birth date agrees.
      */
     public boolean confirmsAddressee() {
         return !contradicts()
@@ -96,8 +97,9 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
     }
 
     /**
-     * Returns whether a message that addresses a stored patient by a value without a system may be filed under that
-     * patient. Any organization may have assigned that value, so the demographics must also agree in some part.
+     * Returns whether an incoming message may be filed under the stored patient that it selects by an identifier
+     * without a system. Any organization may have assigned that identifier, so the name, family name or birth date must
+     * also agree.
      */
     public boolean confirmsAddresseeByDemographics() {
         return confirmsAddressee()
@@ -105,7 +107,9 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
                 && has(BIRTH_DATE_AGREES, NAME_AGREES, PARTIAL_NAME_AGREES, FAMILY_NAME_AGREES);
     }
 
-    /** Returns the sentences of the findings in which the demographics differ, or an empty string if none do. */
+    /**
+     * Returns one sentence for each demographic difference between the Patients, or an empty string if there is none.
+     */
     public String describeDiscrepancies() {
         return discrepancies().map(IdentityReason::sentence).collect(Collectors.joining(" "));
     }
@@ -114,7 +118,10 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
         return reasons.stream().filter(DISCREPANCIES::contains);
     }
 
-    /** An identifier that several people may share addresses a patient only together with the demographics. */
+    /**
+     * Returns whether the identifier that selected the stored patient can be trusted. A placeholder or an identifier
+     * that relatives share is trusted only if the names agree. A placeholder also needs the same birth date.
+     */
     boolean isAddressReliable() {
         if (has(IDENTIFIER_SHARED) || !has(FAMILY_IDENTIFIER_SHARED, PLACEHOLDER_IDENTIFIER)) {
             return true;
@@ -124,7 +131,8 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
 
     private IdentityGrade computeGrade() {
         if (contradicts()) {
-            // The claim of a link is neither trusted nor dismissed: a person has to review it.
+            // If a Patient.link says that they are the same person despite conflicting demographics, require manual
+            // review.
             return has(LINKED) ? IdentityGrade.POSSIBLY_SAME : IdentityGrade.DIFFERENT;
         }
         boolean sameDemographics = has(NAME_AGREES) && has(BIRTH_DATE_AGREES) && !has(IDENTIFIER_DIFFERS);
@@ -141,7 +149,11 @@ public record IdentityDecision(IdentityGrade grade, List<IdentityReason> reasons
                 : IdentityGrade.DIFFERENT;
     }
 
-    /** Twins share a birth date, a family name and often an insurance number, so the given name must rule them out. */
+    /**
+     * Returns whether a shared identifier proves that the Patients are the same person. An identifier that relatives
+     * may share is enough only if the given names agree. Twins share a birth date, a family name and often an insurance
+     * number.
+     */
     private boolean isIdentifierConclusive() {
         boolean givenNameAgrees = has(NAME_AGREES, GIVEN_NAME_AGREES);
         boolean doubtful = has(GIVEN_NAME_SIMILAR, BIRTH_DATE_SIMILAR, ALIAS_DIFFERS, GIVEN_NAME_PENDING)

@@ -2,10 +2,10 @@ package health.countersign.fhir.identity;
 
 /** The certainty with which two Patient resources describe the same person. */
 public enum IdentityGrade {
-    /** The evidence is sufficient to put both Patients on one card without asking a person. */
+    /** The evidence is sufficient to put both Patients on one card without manual review. */
     SAME,
-    /** Some evidence points to one person, but a person has to decide. */
+    /** The Patients may be the same person, but this needs manual review. */
     POSSIBLY_SAME,
-    /** The demographics conflict, or nothing points to one person. */
+    /** The demographics conflict, or nothing suggests that the Patients are the same person. */
     DIFFERENT
 }

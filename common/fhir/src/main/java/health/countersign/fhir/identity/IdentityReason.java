@@ -2,9 +2,12 @@ package health.countersign.fhir.identity;
 
 import java.util.Locale;
 
-/** One finding of a comparison of two Patients. Neither its code nor its sentence contains patient data. */
+/**
+ * An agreement or difference found when comparing two Patients. Neither its code nor its description contains patient
+ * data.
+ */
 public enum IdentityReason {
-    LINKED("One patient links to the other."),
+    LINKED("One patient has a Patient.link to the other."),
     IDENTIFIER_SHARED("The patients share an identifier."),
     FAMILY_IDENTIFIER_SHARED("The patients share an insurance or account number, which relatives may also share."),
     IDENTIFIER_DIFFERS("The patients have different identifiers in the same identifier system."),
@@ -19,7 +22,7 @@ public enum IdentityReason {
     FAMILY_NAME_DIFFERS("The family names differ."),
     UNIDENTIFIED("One patient has the placeholder name of an unidentified person."),
     GIVEN_NAME_PENDING("One patient has a placeholder for the given name, as newborns do."),
-    ALIAS_DIFFERS("The patients have different placeholder names."),
+    ALIAS_DIFFERS("The patients have different placeholder names, such as those given to unidentified people."),
     BIRTH_DATE_AGREES("The birth dates agree."),
     PARTIAL_BIRTH_DATE_AGREES("The birth dates agree, but one of them is incomplete."),
     BIRTH_DATE_SIMILAR("The birth dates differ by a typing error."),
@@ -38,7 +41,7 @@ public enum IdentityReason {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns a complete sentence for the person who reviews the decision. */
+    /** Returns a complete sentence that describes this agreement or difference to a human reviewer. */
     public String sentence() {
         return sentence;
     }

@@ -4,8 +4,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * One finding that contributes to a match score, with its fixed weight in points. A weight is roughly the base-2
- * logarithm of how much more often the finding occurs for one person than for two. No sentence contains patient data.
+ * An agreement or difference between two Patients, with the points that it adds to their match score. The points are
+ * roughly log2(m/u). Here m is its frequency among records of the same person, and u among records of different people.
+ * The descriptions contain no patient data.
  */
 public enum MatchEvidence {
     SAME_IDENTIFIER(14, Kind.PERSONAL, "The patients share an identifier, ignoring its punctuation."),
@@ -35,13 +36,19 @@ public enum MatchEvidence {
     DIFFERENT_BIRTH_ORDER(-4, Kind.DOUBT, IdentityReason.BIRTH_ORDER_DIFFERS),
     DIFFERENT_SUFFIX(-4, Kind.DOUBT, "The name suffixes differ, as they do for a parent and a child.");
 
-    /** How a finding affects the grade, apart from its points. */
+    /** How a piece of evidence affects the match grade, apart from its points. */
     enum Kind {
-        /** Distinguishes a person from relatives. A match needs at least one such finding. */
+        /**
+         * Evidence that distinguishes a person from relatives, such as a birth date. A match needs at least one such
+         * piece of evidence.
+         */
         PERSONAL,
-        /** Shared by everyone who lives together. The sum of these findings is limited. */
+        /** Evidence that everyone in a household shares, such as an address. Its total points are capped. */
         HOUSEHOLD,
-        /** Typical of relatives or namesakes. It limits the grade to {@link MatchGrade#POSSIBLE}. */
+        /**
+         * Evidence that suggests a relative or another person with the same name. It limits the grade to {@link
+         * MatchGrade#POSSIBLE}.
+         */
         DOUBT,
         NEUTRAL
     }
@@ -66,7 +73,10 @@ public enum MatchEvidence {
         this.source = source;
     }
 
-    /** Returns the evidence that a finding of {@link PatientIdentity} provides, if it has a weight. */
+    /**
+     * Returns the scored evidence that corresponds to an agreement or difference found by {@link PatientIdentity}, or
+     * empty if it does not affect the score.
+     */
     static Optional<MatchEvidence> of(IdentityReason finding) {
         return Arrays.stream(values())
                 .filter(evidence -> evidence.source == finding)

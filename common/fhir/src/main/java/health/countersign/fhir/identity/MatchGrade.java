@@ -4,11 +4,14 @@ import java.util.Locale;
 
 /** The codes of FHIR's {@code match-grade} value set, from the strongest to the weakest. */
 public enum MatchGrade {
-    /** A shared identifier establishes one person. No score can reach this grade. */
+    /**
+     * A shared identifier proves that the Patients are the same person. Similar demographics alone never reach this
+     * grade.
+     */
     CERTAIN,
     /** The demographics agree closely, and none of them suggests a relative or a namesake. */
     PROBABLE,
-    /** The Patients are similar enough for a person to review them. */
+    /** The Patients are similar enough to need manual review. */
     POSSIBLE,
     /** The Patients are too dissimilar to report. */
     CERTAINLY_NOT;

@@ -19,7 +19,10 @@ import java.util.stream.Stream;
  * the values are limited, so that a very large Patient does not slow down every comparison.
  */
 public final class MatchProfile {
-    /** The elements of a Patient that matching uses. Links are absent: their references are valid only on one card. */
+    /**
+     * The elements of a Patient that matching uses. {@code Patient.link} is excluded, because its references are valid
+     * only within one card.
+     */
     public static final List<String> ELEMENTS = List.of(
             "identifier",
             "name",
@@ -56,7 +59,10 @@ public final class MatchProfile {
 
     /** An identifier whose value has no punctuation. The system may be empty. */
     record Identifier(String system, String value) {
-        /** Senders name one system in several ways, and long values rarely collide. Short values need their system. */
+        /**
+         * The minimum length from which identifier values are compared without their system. Senders name one system in
+         * several ways, and long values rarely collide.
+         */
         private static final int MIN_LENGTH_WITHOUT_SYSTEM = 9;
 
         String key() {
@@ -98,7 +104,10 @@ public final class MatchProfile {
         return new MatchProfile(patient);
     }
 
-    /** Returns whether the Patient has enough fields to match anyone, which is so if it matches its own copy. */
+    /**
+     * Returns whether the Patient has enough data for matching. The test is whether the Patient would match an exact
+     * copy of itself.
+     */
     public boolean isSufficient() {
         return PatientMatcher.compare(this, this).grade() != MatchGrade.CERTAINLY_NOT;
     }

@@ -22,10 +22,10 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Compares all names of one Patient with all names of another. Systems disagree about which word is the family name,
- * so a word is looked for in the whole of the other name.
+ * Compares all names of one Patient with all names of another. Each word is searched for in both the given and family
+ * parts of the other name, because systems disagree about which word is the family name.
  *
- * @param multipleBirth whether either Patient is a twin, in which case similar given names count as different
+ * @param multipleBirth whether either Patient is a twin, in which case similar given names are treated as different
  */
 record NameComparison(List<PersonName> names, List<PersonName> otherNames, boolean multipleBirth) {
 
@@ -47,7 +47,7 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
         return findings;
     }
 
-    /** Returns whether a Patient has names, and all of them are aliases. */
+    /** Returns whether a Patient has at least one name, and all its names are placeholders such as "John Doe". */
     static boolean isUnidentified(List<PersonName> names) {
         return !names.isEmpty() && names.stream().allMatch(Placeholders::isAlias);
     }
@@ -78,7 +78,10 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
                 && (!multipleBirth || name.words().containsAll(other.words()));
     }
 
-    /** Returns the most favorable finding among the pairs of real names that both have the given part. */
+    /**
+     * Compares each name of one Patient with each name of the other, and returns the closest result. Skips placeholder
+     * names and names that lack the requested part (given or family).
+     */
     private Optional<IdentityReason> best(
             Function<PersonName, List<String>> part, BiFunction<PersonName, PersonName, IdentityReason> comparison) {
         List<PersonName> others = real(otherNames).stream()
@@ -90,7 +93,10 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
                 .min(Comparator.naturalOrder());
     }
 
-    /** Siblings may share a middle name, or share the first name and differ in the second. */
+    /**
+     * Compares the given names of two people. Conflicting middle names make them different, because siblings may share
+     * a first name. A shared middle name alone is no match, because siblings may share that too.
+     */
     private IdentityReason compareGivenNames(PersonName one, PersonName other) {
         if (hasOwnMiddleName(one, other) && hasOwnMiddleName(other, one)) {
             return GIVEN_NAME_DIFFERS;
@@ -118,7 +124,10 @@ record NameComparison(List<PersonName> names, List<PersonName> otherNames, boole
         return occurs(one, other, matches) || occurs(other, one, matches);
     }
 
-    /** An initial matches only the other first name: among all words of a name it would match by chance. */
+    /**
+     * Returns whether the first given name occurs in the other name. An initial is compared only with the other first
+     * name, because it could match any other word by chance.
+     */
     private static boolean occurs(PersonName name, PersonName other, BiPredicate<String, String> matches) {
         String first = name.given().get(0);
         boolean swapped = !name.structured()

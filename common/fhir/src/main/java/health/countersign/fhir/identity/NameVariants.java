@@ -7,14 +7,17 @@ import java.util.regex.Pattern;
 
 /** Recognizes nicknames, alternative spellings and typing errors in {@link PersonName#normalize normalized} words. */
 public final class NameVariants {
-    /** Siblings often have short names that differ in one letter, such as Mika and Mila. */
+    /**
+     * The minimum length from which one different letter in a given name is treated as a typing error. Siblings often
+     * have short names that differ in one letter, such as Mika and Mila.
+     */
     private static final int MIN_GIVEN_LENGTH_FOR_SUBSTITUTION = 6;
 
     private static final int MIN_LENGTH_FOR_TYPING_ERROR = 4;
     private static final Pattern DOUBLE_LETTER = Pattern.compile("(\\p{L})\\1");
     private static final Pattern UMLAUT = Pattern.compile("([aou])e");
 
-    /** Each group is a formal name followed by its nicknames. */
+    /** The known nicknames. Each inner list is a formal name followed by its nicknames. */
     private static final List<List<String>> NICKNAMES = Arrays.stream("""
             abigail abby gail, alexander sandy sasha xander, alexandra sandra sandy sasha lexi, andrew andy drew,
             anthony tony, barbara barb babs, catherine cathy kate katie, charles charlie chuck, charlotte lottie,
@@ -36,7 +39,10 @@ public final class NameVariants {
 
     private NameVariants() {}
 
-    /** Returns whether two different given names are probably one name. */
+    /**
+     * Returns whether two given names are probably variants of the same name: a nickname, another spelling or a typing
+     * error.
+     */
     public static boolean areSimilarGivenNames(String one, String other) {
         if (isNickname(one, other) || fold(one).equals(fold(other))) {
             return true;
@@ -50,7 +56,7 @@ public final class NameVariants {
         return NICKNAMES.stream().anyMatch(group -> group.contains(one) && group.contains(other));
     }
 
-    /** Returns whether two different family names are probably one name. */
+    /** Returns whether two family names are probably variants of the same name: another spelling or a typing error. */
     public static boolean areSimilarFamilyNames(String one, String other) {
         return fold(one).equals(fold(other)) || isTypingError(one, other, true);
     }

@@ -38,7 +38,10 @@ public final class PatientIdentity {
         return IdentityDecision.of(findings);
     }
 
-    /** Returns whether a Patient has no name, identifier or birth date, as is true of one that only links cards. */
+    /**
+     * Returns whether a Patient has no name, identifier or birth date. An example is a Patient that exists only to link
+     * two cards.
+     */
     public static boolean isBlank(JsonNode patient) {
         return PersonName.of(patient).isEmpty()
                 && !IdentifierComparison.hasIdentifier(patient)
@@ -50,13 +53,16 @@ public final class PatientIdentity {
         return NameComparison.isUnidentified(PersonName.of(patient));
     }
 
-    /** Returns whether a string is a Patient's name, in any order, possibly with a title or fewer given names. */
+    /**
+     * Returns whether a string matches one of the Patient's names. The words may be in any order, and the string may
+     * add a title or omit some given names.
+     */
     public static boolean hasName(JsonNode patient, String text) {
         List<String> words = PersonName.normalize(text);
         return PersonName.of(patient).stream().anyMatch(name -> name.isMeantBy(words));
     }
 
-    /** Returns whether a Patient has the name of another one, and their demographics do not differ. */
+    /** Returns whether two Patients have the same name and no differences in their other demographics. */
     public static boolean isNamesake(JsonNode patient, JsonNode other) {
         return PersonName.of(other).stream().anyMatch(name -> hasName(patient, String.join(" ", name.words())))
                 && compare(patient, other).discrepancies().findAny().isEmpty();

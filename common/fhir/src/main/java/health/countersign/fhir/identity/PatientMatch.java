@@ -3,11 +3,11 @@ package health.countersign.fhir.identity;
 import java.util.List;
 
 /**
- * The result of {@link PatientMatcher}.
+ * How similar two Patients are, as computed by {@link PatientMatcher}.
  *
- * @param score from 0 to 1, with two decimals. It ranks matches and is not a probability. Scores from 0.5 belong to
- *     reported matches, and only a {@link MatchGrade#CERTAIN certain} match has the score 1.
- * @param evidence the findings for and against one person
+ * @param score from 0 to 1, with two decimals. It ranks matches and is not a probability. Reported matches score at
+ *     least 0.5, and only a {@link MatchGrade#CERTAIN certain} match scores 1.
+ * @param evidence the agreements and differences between the Patients
  */
 public record PatientMatch(MatchGrade grade, double score, List<MatchEvidence> evidence) {
     public PatientMatch {

@@ -24,11 +24,17 @@ import org.apache.commons.text.similarity.JaroWinklerSimilarity;
  * }</pre>
  */
 public final class PatientMatcher {
-    /** The points for a full name and a birth date with a typing error. */
+    /**
+     * The minimum points for a possible match. The same full name plus a birth date with a typing error scores exactly
+     * this.
+     */
     private static final int POSSIBLE_POINTS = 22;
-    /** The points for a full name and a birth date. */
+    /** The minimum points for a probable match. The same full name plus the same birth date scores exactly this. */
     private static final int PROBABLE_POINTS = 28;
-    /** Low enough that relatives with different given names and birth dates are not reported. */
+    /**
+     * The cap on points for household data, such as address and phone. It is low enough that relatives with different
+     * given names and birth dates are not reported.
+     */
     private static final int MAX_HOUSEHOLD_POINTS = 17;
 
     private static final double POINTS_TO_DOUBLE_THE_ODDS = 4;
@@ -79,7 +85,10 @@ public final class PatientMatcher {
         return Math.min(99, Math.round(100 * odds / (1 + odds))) / 100.0;
     }
 
-    /** {@link PatientIdentity} must keep Mika and Mila apart. A warning can afford to be more tolerant. */
+    /**
+     * Replaces the evidence "different name" with "resembling name" if the names are similar, such as Mika and Mila. A
+     * duplicate warning can be more tolerant than {@link PatientIdentity}, which must keep such siblings apart.
+     */
     private static void addResemblingNames(Set<MatchEvidence> evidence, MatchProfile one, MatchProfile other) {
         if (evidence.contains(MatchEvidence.DIFFERENT_GIVEN_NAME) && resemble(one, other, MatchProfile::givenNames)) {
             evidence.remove(MatchEvidence.DIFFERENT_GIVEN_NAME);
@@ -91,7 +100,10 @@ public final class PatientMatcher {
         }
     }
 
-    /** Returns whether one part of the names is similar, or the given and family names are similar when swapped. */
+    /**
+     * Returns whether the Patients are similar in the selected name part (given or family). Also returns true if their
+     * given and family names appear to be swapped.
+     */
     private static boolean resemble(MatchProfile one, MatchProfile other, Function<MatchProfile, Set<String>> part) {
         return resemble(part.apply(one), part.apply(other))
                 || (resemble(one.givenNames(), other.familyNames()) && resemble(one.familyNames(), other.givenNames()));
@@ -122,7 +134,10 @@ public final class PatientMatcher {
         }
     }
 
-    /** Uses the Dice coefficient of letter pairs, which tolerates typing errors and a different order of lines. */
+    /**
+     * Returns whether two street addresses are similar. Uses the Dice coefficient of letter pairs, which tolerates
+     * typing errors and reordered address lines.
+     */
     private static boolean areSimilarStreets(String one, String other) {
         Set<String> pairs = letterPairs(one);
         Set<String> otherPairs = letterPairs(other);

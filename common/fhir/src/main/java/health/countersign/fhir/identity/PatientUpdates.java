@@ -20,16 +20,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
 /**
- * Decides whether a Patient may replace an earlier one, from the findings of {@link PatientIdentity}. How much may
- * change depends on how the sender selected the earlier Patient: by resource id, by identifier or by the id in a file.
+ * Decides whether an incoming Patient may replace a stored one, based on how {@link PatientIdentity} compares them. How
+ * much may change depends on how the sender selected the stored Patient: by resource id, by identifier, or by its id in
+ * an imported file.
  */
 public final class PatientUpdates {
     private PatientUpdates() {}
 
     /**
-     * Returns whether a Patient may be the next version of the resource that the sender selected by id. The evidence
-     * for one person must outweigh the evidence against. A Patient with only links is accepted, because some systems
-     * report a merged record that way.
+     * Returns whether an incoming Patient may replace the stored Patient that has the same resource id. The evidence
+     * that they are the same person must outweigh the evidence against. A Patient with only {@code link} elements is
+     * accepted, because some systems report a merged record that way.
      */
     public static boolean isNextVersion(JsonNode earlier, JsonNode later) {
         if (PatientIdentity.isBlank(later)) {
@@ -60,10 +61,10 @@ public final class PatientUpdates {
     }
 
     /**
-     * Returns whether a Patient may update the one that the sender selected by identifier. An identifier can be
-     * mistyped, so only routine corrections pass: an unidentified patient or a newborn gets a name, the family name
-     * changes, or exactly one of birth date, sex and birth order is corrected under the same name. A placeholder never
-     * replaces a real name.
+     * Returns whether an incoming Patient may update the stored Patient that has the same identifier. An identifier can
+     * be mistyped, so only routine corrections are allowed. An unidentified patient or a newborn may get a name. The
+     * family name may change. If the name stays the same, one of birth date, sex and birth order may change. A
+     * placeholder never replaces a real name.
      */
     public static boolean isCorrection(JsonNode stored, JsonNode update) {
         IdentityDecision decision = PatientIdentity.compare(stored, update);
@@ -77,8 +78,8 @@ public final class PatientUpdates {
     }
 
     /**
-     * Returns whether a Patient is a newer version of one that had the same id in an earlier file. Separate exports
-     * reuse ids, so the Patients must also share an identifier, or both name and birth date.
+     * Returns whether a Patient is a newer version of the Patient that had the same id in a previously imported file.
+     * Separate exports reuse ids, so the Patients must also share an identifier, or both name and birth date.
      */
     public static boolean isSameExportedPatient(JsonNode earlier, JsonNode later) {
         IdentityDecision decision = PatientIdentity.compare(earlier, later);
@@ -91,8 +92,8 @@ public final class PatientUpdates {
     }
 
     /**
-     * Returns whether the update can identify a previously unidentified patient. That patient's birth date is a guess,
-     * but the sex was observed and must agree.
+     * Returns whether an update may give a real identity to a previously unidentified patient. The sex must agree,
+     * because it was observed. The birth date may differ, because it was a guess.
      */
     private static boolean isIdentification(JsonNode earlier, IdentityDecision decision) {
         return PatientIdentity.isUnidentified(earlier) && !decision.has(SEX_DIFFERS);

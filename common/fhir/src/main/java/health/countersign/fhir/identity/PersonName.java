@@ -17,7 +17,10 @@ import java.util.stream.Stream;
  * @param structured false if the name had only {@code text}, so that the division into given and family is a guess
  */
 public record PersonName(List<String> given, List<String> family, boolean structured) {
-    /** Bounds the cost of a comparison, which is quadratic in the number of names and words. */
+    /**
+     * The maximum number of names per Patient, and of words per name part. The cost of a comparison is quadratic in
+     * both.
+     */
     private static final int MAX_PARTS = 24;
 
     private static final Pattern IGNORED = Pattern.compile("[\\p{M}'’]+");
@@ -69,7 +72,10 @@ public record PersonName(List<String> given, List<String> family, boolean struct
                 .filter(name -> !name.words().isEmpty());
     }
 
-    /** Returns whether the words contain this whole name, or consist of one of its given names and its family name. */
+    /**
+     * Returns whether the given words refer to this name. They must contain the whole name, or consist of its family
+     * name and some of its given names.
+     */
     boolean isMeantBy(List<String> other) {
         List<String> words = words();
         return Set.copyOf(words).size() > 1
@@ -84,7 +90,10 @@ public record PersonName(List<String> given, List<String> family, boolean struct
         return structured && !given.isEmpty() && !family.isEmpty();
     }
 
-    /** Returns the values of a repeating element. Reviewers see unvalidated JSON, in which it may be a single value. */
+    /**
+     * Returns the values of a repeating FHIR element. A single value instead of an array is tolerated, because review
+     * rules receive unvalidated JSON.
+     */
     static Stream<JsonNode> elements(JsonNode node) {
         return node.isArray() ? node.valueStream() : Stream.of(node).filter(value -> !value.isMissingNode());
     }

@@ -14,7 +14,10 @@ public final class Placeholders {
     private static final Set<String> UNKNOWN =
             words("unknown unidentified unk anonymous anonym noname trauma disaster casualty unbekannt inconnu inconnue"
                     + " desconocido desconocida onbekend");
-    /** The words of the spelling alphabet that are not also common names. */
+    /**
+     * The words of the NATO phonetic alphabet that appear in placeholder names, except those that are also common real
+     * names.
+     */
     private static final Set<String> CODE_WORDS =
             words("alpha alfa bravo delta echo foxtrot golf hotel kilo november papa quebec tango uniform whiskey"
                     + " whisky xray yankee zulu");
@@ -52,7 +55,10 @@ public final class Placeholders {
                 || (SSN_SYSTEMS.contains(system) && SSN.matcher(compact).matches());
     }
 
-    /** Returns whether a whole name is an alias, such as "Unknown Delta", "John Doe" or "Trauma 17". */
+    /**
+     * Returns whether a whole name is a placeholder for an unidentified patient, such as "Unknown Delta", "John Doe" or
+     * "Trauma 17".
+     */
     public static boolean isAlias(PersonName name) {
         List<String> words = name.words();
         boolean onlyFillers = words.stream().allMatch(Placeholders::isFiller);

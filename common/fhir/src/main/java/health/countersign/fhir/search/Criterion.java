@@ -41,14 +41,14 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
 
     private void check() {
         if (values.stream().anyMatch(String::isBlank)) {
-            throw new SearchException("'" + parameter.name() + "' has an empty value.");
+            throw new SearchException("The search parameter '" + parameter.name() + "' has an empty value.");
         }
         if (modifier.equals(MISSING)) {
             if (!Set.of("true", "false").containsAll(values)) {
                 throw new SearchException("The value for ':missing' must be true or false.");
             }
         } else if (!modifier.isEmpty() && !isModifierSupported()) {
-            throw new SearchException("'" + parameter.name() + "' does not support this modifier.");
+            throw new SearchException("The search parameter '" + parameter.name() + "' does not support the modifier after the colon.");
         } else if (parameter.kind() == SearchParamType.DATE) {
             values.forEach(DateCondition::of);
         } else if (parameter.kind() == SearchParamType.QUANTITY) {
@@ -102,7 +102,7 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
         if (code.isEmpty()) {
             return found -> found.endsWith(SearchValues.TAB + system);
         }
-        // elements of type code have no explicit system; it is implied by their definition
+        // Also match the bare code, because elements of type code are stored without a system.
         return Set.of(code, SearchValues.token(system, code))::contains;
     }
 

@@ -32,7 +32,7 @@ public record DateCondition(Prefix prefix, DateInterval interval) {
             prefix = prefix(text.substring(0, PREFIX_LENGTH));
             date = text.substring(PREFIX_LENGTH);
         }
-        // the "+" of a time zone arrives as a space if the caller did not escape it
+        // Restore the "+" of a time zone, which arrives as a space if the caller did not URL-encode it.
         return new DateCondition(
                 prefix,
                 DateInterval.of(date.replace(' ', '+'))

@@ -40,8 +40,8 @@ record ElementPath(List<Step> steps, String filter) {
     }
 
     /**
-     * Passes each matching node to the consumer. It avoids streams, because every organization runs it for each
-     * parameter of each entry, mostly without a match.
+     * Passes each JSON node that this path selects in the resource to the consumer. It avoids streams for speed: it
+     * runs for every search parameter of every stored resource, mostly without a match.
      */
     void find(JsonNode resource, Consumer<JsonNode> found) {
         follow(resource, 0, found);

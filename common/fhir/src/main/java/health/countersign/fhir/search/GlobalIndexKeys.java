@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Builds the index keys by which a resource is found across all patients. They cover business identifiers and, for
- * people and places, also names, contact details and birth dates. Keys sort bytewise.
+ * Builds the index keys for searches across all patients. Business identifiers are indexed, and for people and places
+ * so are names, contact details and birth dates. Keys sort bytewise.
  */
 public final class GlobalIndexKeys {
     /** A suffix that sorts, in UTF-8 order, after every key with the same prefix. */
@@ -38,7 +38,10 @@ public final class GlobalIndexKeys {
             return new Range(text, text + LAST);
         }
 
-        /** Returns one prefixed range per value of the criterion, or empty if any value has no range. */
+        /**
+         * Maps each value of the search criterion to a key range, and prepends the prefix to both bounds. Returns empty
+         * if any value cannot be mapped.
+         */
         static Optional<List<Range>> all(Criterion criterion, Function<String, Optional<Range>> range, String prefix) {
             List<Range> ranges = criterion.values().stream()
                     .flatMap(value -> range.apply(value).stream())
@@ -57,7 +60,10 @@ public final class GlobalIndexKeys {
                 .distinct();
     }
 
-    /** Returns the keys of references to other cards, which are recognized by their distinctive id format. */
+    /**
+     * Returns an index key for each reference that may point to another card. Such a reference has a target id of 32
+     * hex digits.
+     */
     public static Stream<String> crossCard(SearchValues values) {
         return CROSS_CARD
                 .matcher(values.text())
@@ -66,14 +72,17 @@ public final class GlobalIndexKeys {
                 .distinct();
     }
 
-    /** Returns the key range of all resources on other cards that reference this entry. */
+    /**
+     * Returns the index key range that finds the resources on other cards that contain this reference ({@code
+     * Type/id}).
+     */
     public static Range crossCard(String reference) {
         return Range.withPrefix(CROSS_CARD_PREFIX + reference);
     }
 
     /**
-     * Returns key ranges that cover all matches of a criterion and possibly more, or empty if the criterion is not
-     * indexed.
+     * Returns the index key ranges to scan for a search criterion, or empty if the criterion is not indexed. The ranges
+     * cover all matches, but may also cover resources that do not match.
      */
     public static Optional<List<Range>> of(String type, Criterion criterion) {
         SearchParameter parameter = criterion.parameter();
@@ -124,8 +133,8 @@ public final class GlobalIndexKeys {
     }
 
     /**
-     * Encodes a day as a positive number. The strings sort chronologically as long as both days are on the same side of
-     * 1970.
+     * Encodes the day of a timestamp as a positive decimal number for use in an index key. Two results sort
+     * chronologically as strings if both days are before 1970 or both are not.
      */
     private static String day(long millis) {
         long days = Math.floorDiv(millis, TimeUnit.DAYS.toMillis(1));

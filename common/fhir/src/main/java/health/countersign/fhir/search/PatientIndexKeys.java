@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Builds the index keys by which a resource is found within its patient's card: its classifying codes, and its dates
- * for sorting. Keys sort bytewise.
+ * Builds the index keys for searches within one patient's card. They cover a resource's codes, such as {@code code} and
+ * {@code category}, and its dates for sorting. Keys sort bytewise.
  */
 public final class PatientIndexKeys {
     private static final Set<String> CLASSIFIERS = Set.of("code", "category", "type", "class", "vaccine-code");
@@ -38,8 +38,8 @@ public final class PatientIndexKeys {
     }
 
     /**
-     * Returns key ranges that cover all matches of a criterion on a card and possibly more, or empty if the criterion
-     * is not indexed.
+     * Returns the index key ranges to scan for a search criterion on one card, or empty if the criterion is not
+     * indexed. The ranges cover all matches, but may also cover resources that do not match.
      */
     public static Optional<List<Range>> of(String card, String type, Criterion criterion) {
         return isClassifier(criterion.parameter()) && criterion.modifier().isEmpty()

@@ -26,7 +26,7 @@ record QuantityCondition(String prefix, BigDecimal number, String system, String
      */
     static QuantityCondition of(String text) {
         List<String> parts = SearchValueSyntax.split(text, '|');
-        // "+" arrives as a space if the caller did not escape it
+        // Restore any "+", which arrives as a space if the caller did not URL-encode it.
         Matcher number = NUMBER.matcher(parts.get(0).replace(' ', '+'));
         if (!number.matches() || (parts.size() != 1 && parts.size() != PARTS_WITH_UNIT)) {
             throw new SearchException("Invalid quantity. Expected a value such as 5.4, 5.4||mg or"

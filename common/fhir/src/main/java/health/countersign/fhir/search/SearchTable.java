@@ -39,7 +39,10 @@ public final class SearchTable {
         return types.keySet();
     }
 
-    /** Returns a type's parameters by name, excluding the common ones. The result is empty for an unknown type. */
+    /**
+     * Returns a resource type's search parameters by name, excluding {@code _id} and {@code _lastUpdated}. The result
+     * is empty for an unknown type.
+     */
     public Map<String, SearchParameter> of(String type) {
         return types.getOrDefault(type, Map.of());
     }

@@ -46,9 +46,9 @@ public record SearchValues(String text) {
     }
 
     /**
-     * Returns the values of the server's metadata about a resource.
+     * Returns the search values for a resource's {@code _id} and {@code _lastUpdated}.
      *
-     * @param changed the last update time in epoch milliseconds
+     * @param changed the last update time in milliseconds since 1970
      */
     public static SearchValues ofMetadata(String id, long changed) {
         return new SearchValues("\n%s=%s\n%s=%s"

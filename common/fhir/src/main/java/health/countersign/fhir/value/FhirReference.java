@@ -7,7 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A parsed FHIR reference (R4, 2.3.0.1), classified by the kind of target that it can have on a card.
+ * A parsed FHIR reference (R4, 2.3.0.1), classified by where its target is: on the same card, inside the resource,
+ * behind a search, or on another server.
  *
  * @param type the target's resource type, if the reference states it
  * @param id the target's id; empty for conditional references
@@ -15,9 +16,9 @@ import java.util.regex.Pattern;
 public record FhirReference(Kind kind, Optional<String> type, String id) {
     /** The way in which a reference identifies its target. */
     public enum Kind {
-        /** Within the card, by id: {@code urn:uuid:…} or {@code Type/id}. */
+        /** A reference by id to a resource on the same card: {@code urn:uuid:…} or {@code Type/id}. */
         LOCAL,
-        /** Within the resource, by id: {@code #…}. */
+        /** A reference to a contained resource: {@code #…}. */
         FRAGMENT,
         /** A search for a server to resolve: {@code Practitioner?identifier=…}. */
         CONDITIONAL,
@@ -66,21 +67,24 @@ public record FhirReference(Kind kind, Optional<String> type, String id) {
     }
 
     /**
-     * Returns whether the reference may point to another card, because it uses a global id that every organization's
-     * server resolves.
+     * Returns whether the reference may point to another card. This requires the form {@code Type/id} with a global id
+     * (32 hex digits), which every organization's server resolves.
      */
     public boolean mayReferToAnotherCard() {
         return isLocal() && type.isPresent() && isGlobalId(id);
     }
 
-    /** Returns whether an id has the format of a global id, which every organization's server resolves. */
+    /**
+     * Returns whether an id has the format of a global id: 32 lowercase hex digits. Every organization's server
+     * resolves such an id to the same resource.
+     */
     public static boolean isGlobalId(String id) {
         return GLOBAL_ID.matcher(id).matches();
     }
 
     /**
-     * Returns whether an id identifies the same entry at every organization. Other ids are local, and two organizations
-     * may use one for different entries.
+     * Returns whether an id identifies the same resource at every organization, as a UUID or an id of 32 hex digits
+     * does. Two organizations may use any other id for different resources.
      */
     public static boolean isGloballyUnique(String id) {
         return isGlobalId(id) || isUuid(id);

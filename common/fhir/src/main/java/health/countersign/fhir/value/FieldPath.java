@@ -17,7 +17,7 @@ public record FieldPath(List<List<String>> alternatives) {
     private static final String EMPTY_PATH = "-";
     private static final Map<String, FieldPath> PARSED = new ConcurrentHashMap<>();
 
-    /** Parses a path from the section table or a rule, and caches the result. The path {@code -} matches nothing. */
+    /** Parses a dotted field path and caches the result. The special path {@code -} matches nothing. */
     public static FieldPath of(String text) {
         return PARSED.computeIfAbsent(text, FieldPath::parse);
     }
@@ -31,7 +31,10 @@ public record FieldPath(List<List<String>> alternatives) {
                 .toList());
     }
 
-    /** Returns every node that the first present alternative matches, each with its JSON pointer. */
+    /**
+     * Returns the nodes that this path selects in the resource, each with its JSON pointer. If the path has
+     * alternatives, only the first one that selects anything is used.
+     */
     public Stream<LocatedNode> locate(JsonNode resource) {
         for (List<String> fields : alternatives) {
             List<LocatedNode> found = descend(new LocatedNode("", resource), fields);

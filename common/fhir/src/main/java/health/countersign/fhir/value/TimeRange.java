@@ -37,8 +37,8 @@ public record TimeRange(Instant earliest, Instant latest) {
     }
 
     /**
-     * Returns the range of the period of an entry summary ({@code start/end}), or empty if its start is missing or
-     * cannot be parsed.
+     * Parses a period written as {@code start/end}, the format of {@code EntrySummary}. Returns empty if the start is
+     * missing or invalid.
      */
     public static Optional<TimeRange> ofSummary(String period) {
         Optional<TimeRange> start = startOfSummary(period);
@@ -46,7 +46,10 @@ public record TimeRange(Instant earliest, Instant latest) {
         return start.map(from -> new TimeRange(from.earliest(), end.orElse(from).latest()));
     }
 
-    /** Returns the start of the period of an entry summary, or empty if it is missing or cannot be parsed. */
+    /**
+     * Parses the start of a period written as {@code start/end}, the format of {@code EntrySummary}. Returns empty if
+     * the start is missing or invalid.
+     */
     public static Optional<TimeRange> startOfSummary(String period) {
         return parse(period.substring(0, Math.max(0, period.lastIndexOf('/'))));
     }

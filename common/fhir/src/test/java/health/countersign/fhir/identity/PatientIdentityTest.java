@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the table of identity cases in {@code cases.txt}, which also explains its notation. */
+/** Runs the Patient comparison cases in {@code cases.txt}. That file also explains its notation. */
 class PatientIdentityTest {
     private static final String STORED = "stored:";
 

@@ -65,7 +65,8 @@ public final class BlockHeader {
     }
 
     /**
-     * Decodes the application hash, whose length the application chooses. BigchainDB's is a string of 64 characters.
+     * Decodes a hex string of any length. This is needed for the header's application hash, whose length Tendermint
+     * does not fix; BigchainDB's has 64 characters.
      */
     private static byte[] anyHex(String hex) {
         return ProofJson.hex(hex, hex.length() / 2);
@@ -98,7 +99,7 @@ public final class BlockHeader {
         return height;
     }
 
-    /** Returns the block's creation time according to the validators. */
+    /** Returns the block's creation time, as agreed by the ledger's nodes. */
     public Instant time() {
         return time;
     }

@@ -3,8 +3,8 @@ package health.countersign.ledger.tendermint;
 import java.util.List;
 
 /**
- * Identifies a block by its header hash and by the count and Merkle root of the parts in which it was sent. All fields
- * are empty for the predecessor of the first block.
+ * Identifies a Tendermint block. Blocks are transmitted in parts, so the id has the number of parts and their Merkle
+ * root in addition to the header hash. The first block's reference to its predecessor has only empty fields.
  */
 record BlockId(String hash, long parts, String partsHash) {
     private static final int HASH_BYTES = 32;
@@ -20,14 +20,17 @@ record BlockId(String hash, long parts, String partsHash) {
         return new BlockId((String) triple.get(0), (Long) triple.get(1), (String) triple.get(2));
     }
 
-    /** Returns the encoding used in a header, where the part count precedes the parts hash. */
+    /** Encodes this id as it appears in a block header, with the number of block parts before their hash. */
     byte[] encoded() {
         byte[] header =
                 new AminoBytes().varint(1, parts).bytes(2, hex(partsHash)).array();
         return new AminoBytes().bytes(1, hex(hash)).bytes(2, header).array();
     }
 
-    /** Returns the encoding that a validator signs (CanonicalBlockID), where the parts hash precedes the part count. */
+    /**
+     * Encodes this id as it appears in a signed vote (Tendermint's CanonicalBlockID), with the hash of the block parts
+     * before their number.
+     */
     byte[] canonical() {
         byte[] header =
                 new AminoBytes().bytes(1, hex(partsHash)).varint(2, parts).array();

@@ -5,12 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Proof that a block is in the chain, including the results of its transactions. All transactions of the block share
- * it.
+ * Proof that a block is in the blockchain, and of which of its transactions were accepted. One such proof serves all
+ * transactions of the block.
  *
  * @param header the header of the block
- * @param next the header of the following block, which contains the hash of the results
- * @param commit the commit of the following block
+ * @param next the header of the following block, which contains the hash of the transactions' results
+ * @param commit the nodes' signed votes for the following block
  */
 public record BlockProof(BlockHeader header, BlockHeader next, Commit commit) {
     /** Parses a proof strictly. Use {@link CommitProofVerifier} to verify it. */

@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The precommits that finalized a block (Tendermint 0.31.5, spec/blockchain/blockchain.md, Commit and Vote).
+ * The signed votes (precommits) with which the ledger's nodes finalized a block (Tendermint 0.31.5,
+ * spec/blockchain/blockchain.md, Commit and Vote).
  *
- * @param round the round in which the votes were cast
+ * @param round the consensus round in which the votes were cast
  * @param parts the number of parts in which the block was sent
  * @param partsHash the Merkle root over the parts
- * @param votes one element per validator, in validator order; empty if the validator did not vote for this block
+ * @param votes one element per Tendermint validator, in validator order; empty if that validator did not vote for this
+ *     block
  */
 record Commit(long round, long parts, String partsHash, List<Optional<Vote>> votes) {
     private static final long PRECOMMIT = 2;
@@ -27,7 +29,7 @@ record Commit(long round, long parts, String partsHash, List<Optional<Vote>> vot
         votes = List.copyOf(votes);
     }
 
-    /** A validator's signature and the timestamp that it covers. */
+    /** One ledger node's vote for a block: its signature and the signed timestamp. */
     record Vote(BlockTime time, Signature signature) {
         private static Optional<Vote> of(Object tree) {
             if (tree == null) {
@@ -65,8 +67,8 @@ record Commit(long round, long parts, String partsHash, List<Optional<Vote>> vot
     }
 
     /**
-     * Returns whether the validator's vote is a valid signature for the block. Also returns true if the validator did
-     * not vote.
+     * Returns whether the vote of the Tendermint validator at the given index has a valid signature for the block. Also
+     * returns true if that validator did not vote.
      */
     boolean verifies(int validator, PublicKey key, BlockHeader block, SignatureVerifier signatures) {
         return votes.get(validator)
@@ -74,7 +76,7 @@ record Commit(long round, long parts, String partsHash, List<Optional<Vote>> vot
                 .orElse(true);
     }
 
-    /** Returns the bytes that a validator signs (CanonicalVote). */
+    /** Returns the bytes that a ledger node signs to vote for the block (Tendermint's CanonicalVote). */
     byte[] signedBytes(BlockHeader block, BlockTime time) {
         BlockId id = new BlockId(block.hash().hex(), parts, partsHash);
         byte[] vote = new AminoBytes()

@@ -9,7 +9,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/** Verifies commit proofs, trusting only the chain and validators that the consortium agreed on. */
+/**
+ * Verifies proofs that the ledger committed a transaction. It trusts only the chain id and the Tendermint validators'
+ * keys that the consortium agreed on.
+ */
 public final class CommitProofVerifier {
     /** Amino's prefix for an Ed25519 public key, including the length byte. */
     private static final byte[] ED25519 = HexFormat.of().parseHex("1624de6420");
@@ -24,7 +27,10 @@ public final class CommitProofVerifier {
         this.validatorsHash = validatorsHash(chain.validators()).hex();
     }
 
-    /** Returns the hash by which headers identify the validator set (ValidatorSet.Hash). */
+    /**
+     * Returns the hash by which block headers identify the set of Tendermint validators (Tendermint's
+     * ValidatorSet.Hash).
+     */
     static Digest validatorsHash(List<Validator> validators) {
         return MerkleTree.root(validators.stream()
                 .map(validator -> MerkleTree.leaf(new AminoBytes()
@@ -43,7 +49,8 @@ public final class CommitProofVerifier {
     }
 
     /**
-     * Returns the reason why the proof fails to show that the block is in the chain, or empty if the proof is valid.
+     * Checks that the block belongs to the consortium's blockchain and that enough nodes voted for its successor.
+     * Returns the error, or empty if the proof is valid.
      */
     public Optional<ProofError> findError(BlockProof proof) {
         BlockHeader header = proof.header();
@@ -77,8 +84,8 @@ public final class CommitProofVerifier {
     }
 
     /**
-     * Returns the reason why the proof fails to show that an already verified block contains and accepted the
-     * transaction, or empty if the proof is valid.
+     * Checks that the transaction is in the block and was accepted. The block must already be verified. Returns the
+     * error, or empty if the proof is valid.
      */
     public static Optional<ProofError> findError(TransactionProof proof, BlockProof block) {
         if (!leadsToRoot(
@@ -93,8 +100,9 @@ public final class CommitProofVerifier {
     }
 
     /**
-     * Returns whether the path leads from the leaf to the root. The data and result trees have the same leaf count and
-     * index, and the count comes from the signed header.
+     * Returns whether the Merkle path leads from the leaf to the given root. It works for both the block's tree of
+     * transactions and its tree of results, which have the same size and order. The size is taken from the signed block
+     * header.
      */
     private static boolean leadsToRoot(
             Digest leaf, TransactionProof proof, List<Digest> path, BlockProof block, String root) {

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The data needed to build proofs for one block, as reported by a node. The data is unverified. */
+/**
+ * Builds inclusion proofs for the transactions of one block, from data that a ledger node reported. The data is not
+ * verified here.
+ */
 public final class CommittedBlock {
     private final BlockProof proof;
     private final List<String> raw;
@@ -32,8 +35,8 @@ public final class CommittedBlock {
     }
 
     /**
-     * Records the position of a transaction. A block can contain a transaction twice but accepts it only once, so the
-     * accepted position is preferred.
+     * Records a transaction's index in the block. If the block contains the transaction twice, only one copy was
+     * accepted, and that copy's index is kept.
      */
     private void recordPosition(String id, int position) {
         if (!positions.containsKey(id) || results.get(position).code() == 0) {

@@ -2,10 +2,7 @@ package health.countersign.ledger.tendermint;
 
 import health.countersign.ledger.LedgerViolation;
 
-/**
- * The reasons why a proof fails to show that the chain's validators committed a transaction, in the order in which they
- * are checked.
- */
+/** The errors that verifying a transaction's commit proof can find, in the order in which they are checked. */
 public enum ProofError {
     MISSING("missing", "there is no proof that the ledger's nodes committed the transaction"),
     UNREADABLE("unreadable", "the line is not a proof in canonical JSON"),

@@ -141,7 +141,7 @@ final class RpcResponseParser {
         return new LedgerChain((String) genesis.get("chain_id"), validators);
     }
 
-    /** Returns the validator's address: the first 20 bytes of the SHA-256 of its key. */
+    /** Returns a Tendermint validator's address: the first 20 bytes of the SHA-256 of its public key. */
     private static byte[] address(Validator validator) {
         return Arrays.copyOf(Digest.of(validator.key().bytes()).bytes(), ADDRESS_BYTES);
     }

@@ -50,8 +50,9 @@ public final class TendermintNode {
     }
 
     /**
-     * Fetches the proof data of a block. Fails with {@link LedgerUnavailable} if the node does not respond, or has no
-     * following block for ten seconds. Tendermint creates that block automatically, even without new transactions.
+     * Fetches the data needed to prove a block's transactions. This includes the following block, which Tendermint
+     * creates even without new transactions. Fails with {@link LedgerUnavailable} if the node does not respond, or if
+     * the following block does not appear within ten seconds.
      */
     public Future<CommittedBlock> block(long height) {
         return block(height, ATTEMPTS);
@@ -78,7 +79,9 @@ public final class TendermintNode {
                         false));
     }
 
-    /** Parses the initial chain id and validators from the bytes of the validators' {@code genesis.json}. */
+    /**
+     * Parses the chain id and the initial Tendermint validators from the bytes of Tendermint's {@code genesis.json}.
+     */
     public static LedgerChain chain(byte[] genesis) {
         return RpcResponseParser.chain((Map<?, ?>) StrictJson.read(genesis, RESPONSE_LIMITS));
     }

@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Proof that a block contains a transaction and accepted it. It is verified against the two headers of the block's
- * proof.
+ * Proof that a transaction is in a block and was accepted. It is verified against the two block headers in a {@link
+ * BlockProof}.
  *
  * @param block the block height
  * @param index the zero-based position of the transaction in the block
  * @param raw the transaction as stored in the block: JSON that is not necessarily canonical
  * @param data the Merkle path from the transaction to {@code data_hash}, starting with the leaf's sibling
- * @param result the application's result for the transaction
+ * @param result BigchainDB's result for the transaction
  * @param results the Merkle path from the result to {@code last_results_hash} in the next header
  */
 public record TransactionProof(
@@ -38,7 +38,7 @@ public record TransactionProof(
     }
 
     /**
-     * The application's result for a transaction.
+     * The result that BigchainDB returned to Tendermint for a transaction.
      *
      * @param code 0 if the transaction was accepted
      */
@@ -52,7 +52,10 @@ public record TransactionProof(
             return new Result((Long) pair.get(0), Bytes.ofBase64((String) pair.get(1)));
         }
 
-        /** Returns the leaf hash in the results tree (ABCIResult). */
+        /**
+         * Returns this result's leaf hash in the Merkle tree of a block's transaction results (Tendermint's
+         * ABCIResult).
+         */
         Digest leaf() {
             return MerkleTree.leaf(
                     new AminoBytes().varint(1, code).bytes(2, data.array()).array());
@@ -94,7 +97,10 @@ public record TransactionProof(
         }
     }
 
-    /** Returns the leaf hash in a block's data tree, which is built over the hashes of the transactions. */
+    /**
+     * Returns a transaction's leaf hash in its block's Merkle tree. The leaves are computed from the transactions'
+     * hashes, not from their bytes.
+     */
     static Digest leaf(byte[] raw) {
         return MerkleTree.leaf(Digest.of(raw).bytes());
     }

@@ -1,7 +1,6 @@
 /**
- * Proofs that a chain's validators committed a transaction, which anyone can verify without a node. The package
- * implements the headers, commits and Merkle trees of Tendermint 0.31.5 (spec/blockchain/blockchain.md and encoding.md
- * of that version), fetches them from a node, and verifies them. The proof format is described in {@code
- * docs/reference/pack-format.md}.
+ * Proofs that the ledger's nodes committed a transaction, which anyone can verify offline. The package fetches and
+ * verifies the block headers, votes and Merkle trees of Tendermint 0.31.5 (spec/blockchain/blockchain.md and
+ * encoding.md of that version). The proof format is described in {@code docs/reference/pack-format.md}.
  */
 package health.countersign.ledger.tendermint;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A test chain with a single validator, which commits blocks of one transaction. */
+/** A test blockchain with a single Tendermint validator. Each of its blocks contains one transaction. */
 public record SingleValidatorChain(SigningKey key) {
     private static final String CHAIN = "lone";
     private static final List<Long> TIME = List.of(1_767_225_600L, 0L);

@@ -38,8 +38,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Consumes the amendments topic, requests the epochs of agreed amendments, and publishes to the topic which epochs the
- * lanes have entered. Runs on the organization's event loop.
+ * Consumes the Kafka topic for amendments (new versions of the consortium document). Once an amendment has enough
+ * signatures, asks the validator to start its epoch in each lane. Then publishes which epochs the lanes have entered.
+ * Runs on the organization's event loop.
  */
 public final class AmendmentHandler {
     private static final long TICK_MILLIS = 5_000;
@@ -53,14 +54,17 @@ public final class AmendmentHandler {
     private final SealHandler seals;
     private final AmendmentTracker tracker;
     private final EpochRequestBackoff backoff = new EpochRequestBackoff();
-    private Future<EventReader> reader = Future.failedFuture("not subscribed to the consortium topic yet");
+    private Future<EventReader> reader = Future.failedFuture("not subscribed yet to the Kafka topic for consortium updates");
     private Future<?> reconciling = Future.succeededFuture();
     private boolean rerun;
 
-    /** Whether the topic was truncated. It may then lack events that {@link #tracker} has already received. */
+    /**
+     * Whether Kafka lost records at the end of the consortium topic. The topic may then lack events that {@link
+     * #tracker} has already received.
+     */
     private boolean truncated;
 
-    /** The highest version that all lanes have entered and that has been published to the topic. */
+    /** The highest consortium version that all lanes have entered and that this service has announced in Kafka. */
     private long announcedVersion = 1;
 
     private long ticks;
@@ -91,15 +95,17 @@ public final class AmendmentHandler {
         return reader.succeeded() ? reader.result().close() : Future.succeededFuture();
     }
 
-    /** Returns the state of the amendments received from the topic so far. */
+    /**
+     * Returns the tracker of the amendments (proposed versions of the consortium document) received from Kafka so far.
+     */
     public AmendmentTracker tracker() {
         tracker.registerEpochs(self.epoch());
         return tracker;
     }
 
     /**
-     * Returns whether this service may use the topic. If so, it has read all records that existed when it first gained
-     * access.
+     * Subscribes to the consortium's Kafka topic if necessary, and returns whether this service may read and write it.
+     * If so, the service has read all records that existed when it first gained access.
      */
     public Future<Boolean> ensureSubscribed() {
         if (reader.failed() && !stopped) {
@@ -122,7 +128,7 @@ public final class AmendmentHandler {
                         .map(opened));
     }
 
-    /** Publishes an amendment and its signatures to the other members. */
+    /** Publishes an amendment (a new version of the consortium document) and its signatures to the other members. */
     public Future<Void> publish(Amendment amendment) {
         Event signed = new AmendmentSigned(amendment);
         return ensureSubscribed()
@@ -139,12 +145,15 @@ public final class AmendmentHandler {
                 .problem();
     }
 
-    /** Returns the draft of an epoch that is waiting for seals on a lane, if this replica has seen one. */
+    /**
+     * Returns the unsigned ledger transaction that would start a new epoch in the lane, if this replica has seen one
+     * that is waiting for seals.
+     */
     public Optional<BatchDrafted> epochDraft(int lane) {
         return seals.epochDraft(lane);
     }
 
-    /** Publishes a seal that was created with a recovery key. */
+    /** Publishes a seal that was created with the organization's offline recovery key. */
     public Future<Void> publishSeal(Seal seal) {
         return log.append(Topic.SEALS, seal.batch().lane(), self.id().value(), List.of(new BatchSealed(seal)))
                 .mapEmpty();
@@ -164,8 +173,8 @@ public final class AmendmentHandler {
     }
 
     /**
-     * Requests and announces any epochs that are due. Call this when a lane may have entered an epoch or an amendment
-     * may have been agreed.
+     * Asks the validator to start any epochs that are due, and announces those that lanes have entered. Call this when
+     * a lane may have entered an epoch, or a new consortium version may have got enough signatures.
      */
     public void reconcile() {
         rerun = !reconciling.isComplete();
@@ -194,7 +203,10 @@ public final class AmendmentHandler {
                 .toList();
     }
 
-    /** Returns the first agreed amendment after the latest epoch whose protocol features this program supports. */
+    /**
+     * Returns the next amendment (new consortium version) that has enough signatures. Amendments that enable protocol
+     * features unknown to this release are skipped.
+     */
     private Optional<Amendment> nextAgreed() {
         return tracker().candidatesAfter(self.epoch()).stream()
                 .filter(AmendmentStatus::isComplete)
@@ -234,8 +246,8 @@ public final class AmendmentHandler {
     }
 
     /**
-     * Returns the events that still need to be published. Consumers accept an amendment only after its predecessor, so
-     * everything after a gap is published again.
+     * Returns the events about amendments (new consortium versions) that still need to be published. If one amendment
+     * is missing from Kafka, all later ones are published again too, because consumers accept them only in order.
      */
     private List<Event> unpublishedEvents(List<Long> versions, boolean all) {
         List<Event> events = new ArrayList<>();
@@ -269,7 +281,7 @@ public final class AmendmentHandler {
                 .map(signature -> new EpochEntered(new EpochWitness(lane, fingerprint, self.id(), signature)));
     }
 
-    /** Receives the records of the amendments topic. */
+    /** Receives the records of the Kafka topic for amendments (new versions of the consortium document). */
     private final class Listener implements LaneHandler {
         @Override
         public Future<Void> handle(RecordBatch poll) {

@@ -5,8 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Backoff schedule for requesting a lane's epoch: immediately at first, then with doubling delays. Each request
- * contains the whole amendment, and the validator must read all of them before it reaches the seals that follow.
+ * Backoff schedule for asking the validator to start a new epoch in a lane: immediately at first, then with doubling
+ * delays. Requests are expensive: each contains the whole new consortium document, and the validator must read them all
+ * before it reaches later seals.
  */
 final class EpochRequestBackoff {
 

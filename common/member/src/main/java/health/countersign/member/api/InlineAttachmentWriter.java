@@ -46,7 +46,8 @@ public record InlineAttachmentWriter(AttachmentFiles files, boolean keepsReferen
     }
 
     /**
-     * Returns the offset from which copying of the body resumes. The comma after a removed {@code _url} is skipped too.
+     * Returns the offset in the JSON body at which copying resumes after a file reference. If an {@code _url} field is
+     * removed, the comma after it is skipped too.
      */
     private int resumeAt(AttachmentField reference) {
         if (!reference.inline()) {

@@ -77,7 +77,10 @@ public final class RequestParameters {
                 .orElse(0L);
     }
 
-    /** Returns the number of audit log entries that precede those that the caller has seen. */
+    /**
+     * Returns the paging parameter {@code earlier}: how many audit log entries are older than the last page that the
+     * caller received.
+     */
     public static Optional<Long> earlier(RoutingContext context) {
         return matching(context, "earlier", "a count of audit log entries", "\\d{1,18}")
                 .map(Long::valueOf);
@@ -101,7 +104,10 @@ public final class RequestParameters {
                 .orElse(DEFAULT_LIMIT);
     }
 
-    /** Returns the visit for which a claim needs a citation. Released versions do not send this parameter. */
+    /**
+     * Returns the parameter {@code encounter}: the Encounter that the caller is billing when it requests a citation
+     * (proof of a clinical entry). Earlier releases do not send it.
+     */
     public static Optional<FhirReference> visit(RoutingContext context) {
         Predicate<FhirReference> visit = reference ->
                 reference.isLocal() && reference.type().orElse("Encounter").equals("Encounter");
@@ -124,7 +130,10 @@ public final class RequestParameters {
                 .filter(text -> !text.isEmpty());
     }
 
-    /** Returns the leaves that a citation should disclose. The default is all except the whole content. */
+    /**
+     * Returns the parameter {@code fields}: the fields of an entry that a citation (a Merkle proof) should disclose.
+     * The default is every field except the full resource.
+     */
     public static Set<LeafField> fields(RoutingContext context) {
         String requested = context.request().getParam("fields");
         if (requested == null || requested.isBlank()) {
@@ -142,7 +151,10 @@ public final class RequestParameters {
         }
     }
 
-    /** Returns whether the caller declares a new registration with {@code ?registration=new}. */
+    /**
+     * Returns whether the request has {@code ?registration=new}, which allows writing a patient or entry that was
+     * erased earlier.
+     */
     public static Registration registration(RoutingContext context) {
         return parameter(context, "registration", "'new'", Registration::parse).orElse(Registration.EXISTING);
     }

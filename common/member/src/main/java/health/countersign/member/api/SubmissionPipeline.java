@@ -3,5 +3,8 @@ package health.countersign.member.api;
 import health.countersign.member.citation.ClaimCitations;
 import health.countersign.member.submit.Submitter;
 
-/** The components that a submission passes through: claims get their citations, and then the change is proposed. */
+/**
+ * The two components that process a submitted change. The first adds citations (proofs of the billed care) to claims;
+ * the second signs and proposes the change.
+ */
 public record SubmissionPipeline(ClaimCitations citations, Submitter submitter) {}

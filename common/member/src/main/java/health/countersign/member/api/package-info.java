@@ -1,2 +1,4 @@
-/** What the REST API and the FHIR API share: their dependencies, scopes, parameters and streamed responses. */
+/**
+ * Code that the REST API and the FHIR API share: dependencies, token scopes, parameter parsing and streamed responses.
+ */
 package health.countersign.member.api;

@@ -193,7 +193,7 @@ public final class AttachmentFiles {
                 .compose(v -> Future.failedFuture(notYetAvailable().exception()));
     }
 
-    /** Returns the problem that is reported while a file is being fetched. */
+    /** Returns the HTTP 503 error for a file that this service is still fetching from another organization. */
     public static Problem notYetAvailable() {
         return Problem.of(
                         503,
@@ -208,8 +208,8 @@ public final class AttachmentFiles {
     }
 
     /**
-     * Deletes the files that are due and that no entry names. Fails if any of them remains, so that no erasure receipt
-     * is signed. The next call retries the remaining files.
+     * Deletes the files that no entry references and whose retention time has passed. Fails if any of them remains, so
+     * that this organization does not confirm an erasure too early. The next call retries the remaining files.
      */
     public Future<Void> sweep() {
         return work.write(session -> new OrphanFileTable(session).due(clock.instant()))

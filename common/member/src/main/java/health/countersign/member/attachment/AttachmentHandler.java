@@ -37,8 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the files that entries reference from other readers, verifies them, and reviews the changes that were waiting
- * for them. Runs on the organization's event loop.
+ * Downloads attachment files from other organizations and verifies them. Then reviews the changes that were waiting for
+ * those files. Runs on the organization's event loop.
  */
 public final class AttachmentHandler {
     private static final long POLL_MILLIS = 5_000;
@@ -100,10 +100,11 @@ public final class AttachmentHandler {
         timers.clear();
     }
 
-    /** Starts fetching now if a review has begun to wait for a file. It costs nothing otherwise. */
+    /** Starts downloading immediately if a review has begun to wait for a file. Otherwise does nothing. */
     public void fetchForReviewer() {
         if (reviewer.pollFilesNeeded()) {
-            // The empty write ensures that the write that requested the files has completed.
+            // Queue an empty write and wait for it. This ensures that the earlier write, which marked the files as
+            // wanted, has completed.
             work.write(session -> null).onComplete(v -> fetchDue(), AttachmentHandler::logFailure);
         }
     }
@@ -181,8 +182,8 @@ public final class AttachmentHandler {
     }
 
     /**
-     * Records a file's state and sends the resulting review response, if any. A response that fails to reach the event
-     * log is resent like any other.
+     * Records the result of checking a file. If that completes a review, sends the approval or refusal. A response that
+     * fails to reach Kafka is resent later.
      */
     private Future<Void> complete(Row row, State state) {
         return work.write(session -> complete(session, row, state))

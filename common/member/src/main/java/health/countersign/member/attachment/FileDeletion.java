@@ -17,7 +17,10 @@ import org.slf4j.LoggerFactory;
 record FileDeletion(List<Digest> deleted, Optional<IOException> failure) {
     private static final Logger LOG = LoggerFactory.getLogger(FileDeletion.class);
 
-    /** Deletes the files and logs any failure. Continues after a locked file, but not after a store failure. Blocks. */
+    /**
+     * Deletes the files and logs any failure. Continues if S3 refuses to delete the versions of one file, but stops at
+     * any other I/O error. Blocks.
+     */
     static FileDeletion run(FileStore store, List<Digest> files) {
         List<Digest> deleted = new ArrayList<>();
         Optional<IOException> failure = Optional.empty();
@@ -35,7 +38,7 @@ record FileDeletion(List<Digest> deleted, Optional<IOException> failure) {
         failure.ifPresent(cause -> LOG.atError()
                 .addKeyValue("remaining", files.size() - deleted.size())
                 .addKeyValue("failure", cause.toString())
-                .log("failed to delete attachment files; no erasure receipt is signed until they are deleted"));
+                .log("failed to delete attachment files; this organization cannot confirm any erasure" + " until they are deleted"));
         return new FileDeletion(List.copyOf(deleted), failure);
     }
 }

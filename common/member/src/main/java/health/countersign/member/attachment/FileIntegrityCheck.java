@@ -7,14 +7,15 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 
-/** Compares this organization's copy of a file with its description in an entry. Blocks. */
+/** Checks this organization's copy of an attachment file against the size and hashes that its entry states. Blocks. */
 final class FileIntegrityCheck {
     private FileIntegrityCheck() {}
 
     /**
-     * Hashes and decrypts the stored file in one pass. {@link State#UNREADABLE} leads to a signed refusal, so it is
-     * returned only if the exact bytes that failed to decrypt have the digest that the author signed. A second read
-     * could return other bytes: on Java 17, an HTTP response that is cut short ends like a complete one.
+     * Hashes and decrypts the stored file in one pass. Returns {@link State#UNREADABLE}, which makes this organization
+     * refuse the change, only if the ciphertext has the signed digest but does not decrypt correctly. Both checks must
+     * see the same bytes, so the file is read only once: on Java 17, a truncated HTTP response looks like a complete
+     * one.
      *
      * @return {@link State#WANTED} if the copy is missing, truncated or altered, and must be fetched again
      * @throws IOException if the store fails; the check must be retried

@@ -27,10 +27,10 @@ record S3ObjectEraser(S3Client client, String bucket) {
      * @throws VersionsRemainException if the bucket is versioned and does not allow deleting every version
      */
     void erase(String key) throws VersionsRemainException {
-        // Checking first prevents retries from piling up delete markers.
+        // Check for an existing delete marker before deleting, so that retries do not pile up more markers.
         boolean versioned = isHiddenByDeleteMarker(key) || deleteCurrent(key);
         Set<String> deleted = new HashSet<>();
-        // Each listing is the first page of the remaining versions, and the last one confirms the deletion.
+        // List and delete the remaining versions page by page. The final, empty listing confirms the deletion.
         for (List<String> page = versions(key, versioned); !page.isEmpty(); page = versions(key, true)) {
             if (deleted.containsAll(page)) {
                 throw new VersionsRemainException(bucket, "the server still lists versions that were deleted");

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes the access audit log: who read which data of which patient. Handlers wait for the write, so data is never
- * shown without an audit entry. Only emergency reads do not wait for a full or busy store. They are written to the
- * application log immediately, and to the audit log as soon as possible. Confined to one event loop.
+ * shown without an audit entry. Emergency reads are the exception if the store is full or busy. They are then written
+ * to the application log immediately, and to the audit log as soon as possible. Confined to one event loop.
  */
 public final class AccessAuditor {
     /** The HL7 purpose-of-use codes for emergency treatment and for "break the glass". */
@@ -30,7 +30,10 @@ public final class AccessAuditor {
     private static final long EMERGENCY_WAIT_MILLIS = 1_000;
     private static final long RETRY_MILLIS = 1_000;
     private static final int MAX_PENDING = 10_000;
-    /** Longer descriptions, such as search queries, are truncated. */
+    /**
+     * The maximum length of an audit entry's description of what was read. Longer descriptions, such as search queries,
+     * are truncated.
+     */
     private static final int MAX_WHAT_LENGTH = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(AccessAuditor.class);
@@ -55,8 +58,8 @@ public final class AccessAuditor {
     }
 
     /**
-     * Records that a caller reads data of several cards. An empty result is informative too, so it is recorded without
-     * a card.
+     * Records that a caller reads data of several cards. If there are no cards, one entry without a card is recorded,
+     * because an empty result also reveals information.
      */
     public Future<Void> record(Caller caller, Collection<CardId> cards, String what, Optional<String> reason) {
         long now = clock.millis();
@@ -72,8 +75,8 @@ public final class AccessAuditor {
     }
 
     /**
-     * Propagates a failure. If it has the given HTTP status, which reveals information to the caller, it is audited
-     * first.
+     * Returns a future that fails with {@code failure}. If the failure has the given HTTP status, runs {@code
+     * recording} first to audit it, because that status reveals information to the caller.
      */
     public static <T> Future<T> auditFailure(Throwable failure, int status, Supplier<Future<Void>> recording) {
         boolean revealing = failure instanceof ProblemException e && e.problem().status() == status;

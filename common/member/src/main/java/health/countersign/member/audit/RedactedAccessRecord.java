@@ -6,14 +6,17 @@ import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import java.util.Optional;
 
 /**
- * One access to a card, without the user's identity and the data that was read.
+ * One access to a card, as shown to the patient. It omits both the user's identity and which data was read.
  *
  * @param at epoch milliseconds
  * @param organization the reader's organization
  * @param purpose an HL7 PurposeOfUse code, or {@code other}; empty if the reader stated none
  */
 public record RedactedAccessRecord(long at, OrganizationId organization, Optional<String> purpose) {
-    /** The purpose that is recorded for a citation if the reader states none. */
+    /**
+     * The default purpose in the audit entry for a citation request (a request for proof of billed care), used if the
+     * reader states none.
+     */
     private static final String CLAIM = "claim";
 
     private static final String PAYMENT = "HPAYMT";

@@ -15,8 +15,8 @@ import java.time.Instant;
 public record AttachmentAccess(LocalMember self, Session session) {
 
     /**
-     * Returns whether the organization may read a change that references the file, and is currently a party of its card
-     * or a reader by consent.
+     * Returns whether the organization may fetch the file. It must be allowed to read a change that references the
+     * file. It must also be a current party of that change's card, or have the patient's consent.
      */
     public boolean mayFetch(OrganizationId organization, Digest file, Instant now) {
         return new AttachmentTable(session)

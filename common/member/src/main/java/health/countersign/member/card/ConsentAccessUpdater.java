@@ -14,13 +14,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Updates this organization's access to a card when committed changes start or stop listing it as a reader by consent.
+ * Updates this organization's access to a card that it reads only by the patient's consent. Runs when committed changes
+ * start or stop listing it as a reader.
  */
 public record ConsentAccessUpdater(LocalMember self, Session session) {
 
     /**
-     * Updates the access state after a change is committed. Its content, if it has arrived, must already be on the
-     * card.
+     * Updates this organization's access to the card after a change is committed. If the change's content has arrived,
+     * the caller must apply it to the card first.
      */
     public void onCommit(Proposal change, Instant now) {
         Header header = change.header();
@@ -40,7 +41,7 @@ public record ConsentAccessUpdater(LocalMember self, Session session) {
         if (!consents.permitted(now).containsKey(self.id()) && !(named && consents.isIncomplete())) {
             partial.add(card, Cause.READER_ONLY);
             partial.add(card, Cause.NO_LONGER_READER);
-            // No other member will provide these contents anymore.
+            // Stop waiting for the card's missing content: without a consent, no other member will send it.
             MissingContents missing = new MissingContents(session);
             missing.of(card).forEach(each -> missing.remove(each.change()));
         } else if (!before.equals(List.of(Cause.READER_ONLY))) {
@@ -51,7 +52,8 @@ public record ConsentAccessUpdater(LocalMember self, Session session) {
                     .forEach(earlier -> new EntryMaterializer(self, session)
                             .requestIfMissing(earlier.evidence().proposal()));
         } else if (!named) {
-            new EntryMaterializer(self, session).requestIfMissing(change); // its author had not seen the consent yet
+            // the change's author had not seen the consent yet, so request the content
+            new EntryMaterializer(self, session).requestIfMissing(change);
         }
     }
 }

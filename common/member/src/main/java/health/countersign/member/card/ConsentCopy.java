@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Identifies the copy of a Consent on a linked card. Keys and reviewers belong to a single card, so a Consent opens a
- * linked card only through a copy on that card.
+ * Identifies the original of a Consent that was copied to another card of the same patient. Each card has its own keys
+ * and reviewers, so a Consent grants access to another card only through a copy there.
  *
  * @param card the card of the original
  * @param id the id of the original on its card
@@ -23,12 +23,15 @@ public record ConsentCopy(CardId card, String id, ChangeId version) {
     private static final int HASH_LENGTH = 32;
     private static final Pattern COPY_ID = Pattern.compile(PREFIX + "[0-9a-f]{" + HASH_LENGTH + "}");
 
-    /** Returns whether a Consent with this id is a copy. */
+    /** Returns whether the id marks a Consent as a copy from another card of the same patient. */
     public static boolean isCopy(String id) {
         return COPY_ID.matcher(id).matches();
     }
 
-    /** Reads the origin of a copy. It is empty for an original, and if a client has removed or damaged it. */
+    /**
+     * Reads the extension in which a copied Consent names its original. Returns empty if the Consent is not a copy, or
+     * a client has removed or damaged the extension.
+     */
     public static Optional<ConsentCopy> of(JsonNode consent) {
         return consent.path("extension")
                 .valueStream()
@@ -49,13 +52,13 @@ public record ConsentCopy(CardId card, String id, ChangeId version) {
         }
     }
 
-    /** Returns the id of the copy on a card. Every organization computes the same one. */
+    /** Returns the id that the copy of this Consent has on the target card. Every organization computes the same id. */
     public String idOn(CardId target) {
         byte[] name = (card + "/" + id + " on " + target).getBytes(StandardCharsets.UTF_8);
         return PREFIX + Digest.of(name).hex().substring(0, HASH_LENGTH);
     }
 
-    /** Records this origin in a Consent. */
+    /** Adds the extension that names the original to a copied Consent. */
     public void writeTo(ObjectNode consent) {
         consent.putArray("extension")
                 .addObject()

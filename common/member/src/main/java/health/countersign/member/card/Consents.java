@@ -44,18 +44,18 @@ public record Consents(LocalMember self, Session session, CardId card) {
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
 
     /**
-     * Returns the organizations that the card's Consents currently permit, as seen by this organization's authors. Each
-     * is mapped to the change that permits it.
+     * Returns the organizations that the card's Consents currently permit to read it, each mapped to the change that
+     * wrote the Consent. This organization's own unsent revocations already apply.
      */
     public Map<OrganizationId, ChangeId> permitted(Instant now) {
         return permitted(now, Set.of());
     }
 
     /**
-     * Returns the readers of a change that replaces some entries. A copy of a Consent that the change replaces still
-     * applies, so that its readers learn that it has ended.
+     * Returns the organizations that may read a new change by consent. If the change replaces a Consent that was copied
+     * from another card, that copy still counts, so that its readers learn that it has ended.
      *
-     * @param replaced the entries, as {@code Type/id}
+     * @param replaced the entries that the change replaces, as {@code Type/id}
      */
     public Map<OrganizationId, ChangeId> permitted(Instant now, Set<String> replaced) {
         List<EntryVersion> committed = self.epoch().allows(ProtocolFeature.CONSENT)
@@ -69,9 +69,9 @@ public record Consents(LocalMember self, Session session, CardId card) {
     }
 
     /**
-     * Returns whether a Consent is an original or a copy that is still valid. A copy becomes invalid as soon as its
-     * original or its link has ended, without waiting for the organization that maintains it. Only a party of both
-     * cards can determine this.
+     * Returns false for a Consent that was copied from another card and has become invalid; otherwise true. A copy is
+     * invalid as soon as its original has ended or the cards are unlinked, even before the copy is updated. Only a
+     * party of both cards can determine this.
      */
     private boolean isBacked(EntryVersion consent) {
         return !ConsentCopy.isCopy(consent.id())
@@ -98,16 +98,19 @@ public record Consents(LocalMember self, Session session, CardId card) {
         return grantedBy(resources, grant -> grant.isInEffect(now));
     }
 
-    /** Returns whether a refused change is addressed to a reader whose consent has ended since. */
+    /**
+     * Returns whether a change is encrypted for a non-party whose consent has since ended. Always false for changes to
+     * the consent section.
+     */
     public boolean hasRevokedReader(Header header, Instant now) {
         return header.section() != Section.CONSENT && !permitted(now).keySet().containsAll(nonPartyReaders(header));
     }
 
     /**
-     * Returns whether Consents permit all non-parties that could read a change.
+     * Returns whether every non-party that could read a change is permitted to by a Consent.
      *
-     * @param appended when the change was appended to the event log; the consents must be in effect at that time or at
-     *     this organization's time
+     * @param appended when the change was appended to Kafka; a consent must be in effect at that time or at {@code
+     *     localTime}
      */
     public boolean permitsReaders(Proposal change, List<JsonNode> resources, Instant appended, Instant localTime) {
         Header header = change.header();
@@ -130,8 +133,8 @@ public record Consents(LocalMember self, Session session, CardId card) {
     }
 
     /**
-     * Returns the non-parties that can read a change: the readers that it lists, and any others that hold its key or
-     * may request it.
+     * Returns the non-parties that can read a change: the readers listed in its header, and any others that have its
+     * section key or may request that key.
      */
     private Set<OrganizationId> nonPartyReaders(Header header) {
         Set<OrganizationId> nonParties = new HashSet<>(header.readers());
@@ -153,7 +156,7 @@ public record Consents(LocalMember self, Session session, CardId card) {
     /**
      * Returns the readers that the current Consents permit.
      *
-     * @param later the proposed versions; a reader must also be permitted by each of them
+     * @param later proposed new versions of these Consents; a reader must also be permitted by each of them
      */
     private Map<OrganizationId, ChangeId> permitted(
             Collection<EntryVersion> current, List<EntryVersion> later, Predicate<EnforceableConsent> inEffect) {
@@ -172,7 +175,8 @@ public record Consents(LocalMember self, Session session, CardId card) {
     }
 
     /**
-     * Returns whether a committed change of the consent section has not arrived yet. Such a change may end any consent.
+     * Returns whether the content of a committed change to the consent section has not arrived yet. That content could
+     * revoke any consent.
      */
     public boolean isIncomplete() {
         return new MissingContents(session)

@@ -37,8 +37,8 @@ public record EntryMaterializer(LocalMember self, Session session) {
     }
 
     /**
-     * Handles a committed change that this organization may now read. Unless its content is already stored, records it
-     * as missing so that it is requested.
+     * Records the content of a committed change as missing, so that it is requested from other organizations. Does
+     * nothing if the content is already stored, is erased, or is in a section that this organization may not read.
      */
     void requestIfMissing(Proposal change) {
         Header header = change.header();

@@ -15,10 +15,13 @@ import health.countersign.store.ledger.PartialCards.Cause;
 import health.countersign.store.proposal.VersionTable;
 import java.util.stream.Stream;
 
-/** Updates this organization's state when a card is handed over to other parties. */
+/** Updates this organization's store when a committed handover (a change of parties) gives a card different parties. */
 public record HandoverApplier(LocalMember self, Session session) {
 
-    /** Returns whether the change's card was handed over and now has different parties than the change lists. */
+    /**
+     * Returns whether the change lists outdated parties, because a committed change has since given the card different
+     * ones.
+     */
     public static boolean hasOutdatedParties(Session session, Header header) {
         return new CardTable(session)
                         .parties(header.card())
@@ -36,8 +39,8 @@ public record HandoverApplier(LocalMember self, Session session) {
     }
 
     /**
-     * Applies a committed handover. Earlier content that this organization may now read is recorded as missing, so that
-     * it is requested from the other readers.
+     * Applies a committed handover (a change of the card's parties). Earlier content that this organization may now
+     * read is recorded as missing, so that it is requested from the other readers.
      */
     public void apply(Header header, Handover handover) {
         CardId card = header.card();

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides which organizations may receive the committed changes of a card. These are the organizations that a change
- * names, and those that a handover or a consent later granted access.
+ * Decides which organizations may receive a committed change of a card. These are the parties that the change names,
+ * and organizations that gained access later as new parties or by the patient's consent.
  */
 public record HistoryAccessPolicy(LocalMember self, Session session, CardId card) {
 

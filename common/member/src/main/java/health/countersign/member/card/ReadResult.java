@@ -13,8 +13,8 @@ public sealed interface ReadResult {
     }
 
     /**
-     * The content is decrypted, is well-formed and matches the header's commitment. The review rules still have to
-     * validate it.
+     * The content is decrypted, is well-formed and matches the content hash in the change's header. The review rules
+     * still have to validate it.
      */
     record Opened(Content content, List<JsonNode> resources, SectionKeys keys) implements ReadResult {}
 
@@ -24,6 +24,8 @@ public sealed interface ReadResult {
     /** The key or the ciphertext has not arrived yet. */
     record Waiting() implements ReadResult {}
 
-    /** The key and the ciphertext are available, but do not yield the content that the header commits to. */
+    /**
+     * The key and the ciphertext are available, but do not yield content that matches the hash in the change's header.
+     */
     record Damaged(RefusalReason reason) implements ReadResult {}
 }

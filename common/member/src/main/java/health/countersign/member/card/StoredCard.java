@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A view of a card in the local store: its committed entries, overlaid with the entries of open proposals. */
+/** A view of a card in the local store: its committed entries, overlaid with the entries of undecided proposals. */
 public final class StoredCard implements CardState {
     private final LocalMember self;
     private final EntryTable entries;
@@ -26,7 +26,7 @@ public final class StoredCard implements CardState {
     private final CardId card;
     private final Set<ChangeId> dependencies;
     private final boolean includeOwn;
-    /** Caches resolved references, because several rules follow the same ones. */
+    /** A cache of resolved references. Several review rules resolve the same ones. */
     private final Map<FhirReference, Optional<EntryVersion>> resolved = new HashMap<>();
 
     private final Map<String, List<CardEntry>> entriesByType = new HashMap<>();

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A visit as disclosed to the organization that bills it. It contains no more than the visit's citation shows.
+ * An Encounter as disclosed to the organization that bills it: only its reference and start time. A citation (the proof
+ * attached to a claim) would disclose these too.
  *
  * @param reference the reference that every organization's server can resolve
- * @param start the start time, exactly as recorded in the visit
+ * @param start the start time, exactly as recorded in the Encounter
  */
 public record BillableVisit(String reference, String start) {
     /** Returns the HTTP response body for a list of visits. */

@@ -28,7 +28,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the visits of a person that a bill may refer to. It runs at an organization that can read those visits. */
+/**
+ * Finds the Encounters of a patient that a bill may refer to. It runs at an organization that can read those
+ * Encounters.
+ */
 public record BillableVisitFinder(LocalMember self, Session session) {
     private static final String ENCOUNTER = "Encounter";
     private static final Set<String> NO_CARE = Set.of("planned", "cancelled", "entered-in-error");
@@ -107,8 +110,8 @@ public record BillableVisitFinder(LocalMember self, Session session) {
     }
 
     /**
-     * Returns the local date of a timestamp. A timestamp with an offset already contains it; a UTC timestamp is
-     * converted to {@code zone}.
+     * Returns the local date of a timestamp. A UTC timestamp is converted to {@code zone}. For any other offset, the
+     * date is taken as written.
      */
     private static Optional<LocalDate> day(String time, ZoneId zone) {
         try {
@@ -122,8 +125,8 @@ public record BillableVisitFinder(LocalMember self, Session session) {
     }
 
     /**
-     * Returns whether the requester may see the visit. A visit that was written before a handover without history
-     * cannot be cited either.
+     * Returns whether the requester may see the visit. It may not if the visit was written before the requester became
+     * a party, and the card's history was not shared with it.
      */
     private boolean isVisibleTo(StoredResource visit, OrganizationId requester) {
         Proposal proposal = new ProposalTable(session)

@@ -8,11 +8,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Determines the visit for which a claim references care or a diagnosis. The organization that is asked for the
- * citation records this visit.
+ * Determines the Encounter for which a claim references a treatment or diagnosis. The organization that is asked for
+ * proof of that entry records the Encounter in its audit log.
  */
 final class BilledVisit {
-    /** Maps each list of a claim to the item field that links to its elements by sequence number. */
+    /**
+     * For each list in a Claim, such as {@code diagnosis}, the field of {@code Claim.item} that refers to its elements
+     * by sequence number.
+     */
     private static final Map<String, String> SEQUENCES = Map.of(
             "diagnosis", "diagnosisSequence",
             "procedure", "procedureSequence",
@@ -21,8 +24,8 @@ final class BilledVisit {
     private BilledVisit() {}
 
     /**
-     * Returns the visit of a claim item that links to this reference, or else the claim's first visit. Returns empty if
-     * the reference is itself a visit.
+     * Returns the Encounter of the claim item that uses the given reference, or else the claim's first Encounter.
+     * Returns empty if the reference is itself an item's Encounter.
      */
     static Optional<FhirReference> of(JsonNode claim, FoundReference care) {
         String[] path = care.pointer().split("/", -1);

@@ -24,13 +24,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Completes the claims of an organization that cannot read medical data. Their citations show which of the person's
- * cards holds the care, and which ids the care has on that card.
+ * Rewrites the claims of an organization that cannot read medical data, so that they use the correct card and ids. It
+ * learns both from the claims' citations (proofs of the billed clinical entries). A patient may have several linked
+ * cards.
  */
 record ClaimCareResolver(Session session) {
     private static final String PATIENT = "Patient";
 
-    /** Moves the claims to the card of the billed care, and rewrites their references to the ids used on that card. */
+    /**
+     * Moves the claims to the card that holds the billed clinical entries, and rewrites their references to the ids
+     * used on that card.
+     */
     Submission complete(Submission claims) {
         CardId card = card(claims);
         Map<String, String> references = new HashMap<>();
@@ -80,7 +84,10 @@ record ClaimCareResolver(Session session) {
         return cited.stream().findFirst().orElse(claims.card());
     }
 
-    /** Maps the consortium-wide reference of each cited entry to its card-local reference. */
+    /**
+     * Adds a mapping for each entry that a citation (a proof of committed entries) discloses: from its consortium-wide
+     * reference to its reference within the card.
+     */
     private static void mapReferences(CardId card, Citation citation, Map<String, String> references) {
         citation.opened().stream().map(Citation.Leaf::entry).distinct().forEach(entry -> {
             String type = citation.value(entry, LeafField.TYPE).orElse("");

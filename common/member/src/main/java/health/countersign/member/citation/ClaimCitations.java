@@ -38,9 +38,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Adds citations for the care that claims reference, unless the caller supplied them. An organization that can read
- * medical data cites its own copy. Any other organization asks the authors of the card's medical data, most recent
- * author first.
+ * Adds a citation (proof that an entry was committed) for each clinical entry that a claim references, unless the
+ * caller supplied one. An organization that can read medical data builds citations from its own copy. Any other
+ * organization requests them from the authors of the card's medical data, most recent author first.
  */
 public final class ClaimCitations {
     private static final Set<LeafField> FIELDS =
@@ -57,9 +57,9 @@ public final class ClaimCitations {
     }
 
     /**
-     * Creates an instance. Without an outbound context, it asks no other organization.
+     * Creates an instance. If {@code outbound} is empty, it never contacts other organizations.
      *
-     * @param scope the scope that citation requests require
+     * @param scope the token scope that the other organizations require
      */
     public static ClaimCitations of(
             Vertx vertx, LocalMember self, StoreExecutor store, Optional<OutboundContext> outbound, String scope) {
@@ -68,8 +68,9 @@ public final class ClaimCitations {
     }
 
     /**
-     * Returns the submission with all required citations. If this organization may not write claims, no other
-     * organization is asked, because the submission is rejected regardless of its citations.
+     * Returns the submission with a citation (proof that the entry was committed) for each billed clinical entry. If
+     * this organization may not write claims, it asks no other organization, because the submission will be rejected
+     * anyway.
      *
      * @param purpose the caller's stated purpose of use, which the queried organizations record
      */
@@ -105,15 +106,15 @@ public final class ClaimCitations {
             return found.recover(failure -> Future.failedFuture(new ProblemException(
                             503,
                             "citation-missing",
-                            "Missing citation for the billed care",
+                            "Missing proof of the billed care",
                             "Cannot search for visits: %s. Try again.".formatted(failure.getMessage()))
                     .asRetryable()));
         });
     }
 
     /**
-     * Builds citations from this organization's own data. Uncommitted entries stay uncited, and the reviewers decide
-     * whether that is acceptable.
+     * Builds citations (proofs that entries were committed) from this organization's own data. Uncommitted entries get
+     * none, and the reviewers decide whether that is acceptable.
      */
     private List<Citation> citeLocally(Session session, CardId card, Set<FhirReference> references) {
         EntryTable entries = new EntryTable(session);
@@ -125,10 +126,15 @@ public final class ClaimCitations {
                 .toList();
     }
 
-    /** The location at which a claim first references an item of care, and the visit for which it is billed. */
+    /**
+     * The JSON pointer at which a claim first references a clinical entry, and the Encounter for which that entry is
+     * billed.
+     */
     private record CareReference(String pointer, Optional<FhirReference> visit) {}
 
-    /** Returns the references to care that have no citation. */
+    /**
+     * Returns the claims' references to clinical entries that have no citation (proof that the entry was committed).
+     */
     private static Map<FhirReference, CareReference> uncited(Submission submission) {
         Map<FhirReference, CareReference> uncited = new LinkedHashMap<>();
         for (int index = 0; index < submission.entries().size(); index++) {
@@ -193,13 +199,12 @@ public final class ClaimCitations {
     private static Problem problem(FhirReference reference, String pointer, Optional<CitationResponse> response) {
         boolean unavailable = response.map(CitationResponse::unavailable).orElse(false);
         String cause = response.map(answer -> "the request to " + answer.by() + " failed (" + answer.cause() + ")")
-                .orElse("'auth.outbound.services' lists no organization that can read it");
+                .orElse("'auth.outbound.services' lists no organization that can read the entry");
         Problem problem = Problem.of(
                         unavailable ? 503 : 409,
                         "citation-missing",
-                        "Missing citation for the billed care",
-                        ("Cannot cite the billed care referenced at %s: %s."
-                                        + " Try again, or add the citation to 'citations'.")
+                        "Missing proof of the billed care",
+                        ("Cannot obtain a citation (proof of the billed care) for the entry" + " referenced at %s: %s. Try again, or add the citation to 'citations'.")
                                 .formatted(pointer, cause))
                 .with(Map.of("reference", reference.text()));
         return unavailable ? problem.asRetryable() : problem;

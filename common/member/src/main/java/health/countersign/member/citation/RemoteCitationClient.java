@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Client that requests citations from the services of other organizations. */
+/**
+ * Client that requests citations (proofs that a clinical entry was committed) and billable visits from other
+ * organizations' services.
+ */
 final class RemoteCitationClient {
     private static final JsonLimits LIMITS = JsonLimits.ofBytes(1_000_000);
     private static final int SERVER_ERROR = 500;
@@ -31,21 +34,28 @@ final class RemoteCitationClient {
     private final OutboundClient client;
     private final Duration timeout;
 
-    /** @param scope the scope that citation requests require */
+    /**
+     * Creates the client.
+     *
+     * @param scope the token scope that the other organizations' services require
+     */
     RemoteCitationClient(Vertx vertx, OutboundContext outbound, String scope) {
         this.client = new OutboundClient(vertx, outbound, scope, LIMITS.bytes());
         this.timeout = outbound.settings().timeout();
     }
 
     /**
-     * A request for a citation.
+     * A request for a citation (proof that a clinical entry was committed).
      *
-     * @param visit the visit for which the care is billed
+     * @param visit the Encounter for which the entry is billed
      * @param purpose the caller's stated purpose of use
      */
     record Query(CardId card, FhirReference reference, Optional<FhirReference> visit, Optional<String> purpose) {}
 
-    /** An organization's response: either a citation, or the cause of its absence. */
+    /**
+     * An organization's response: either the requested citation (proof that a clinical entry was committed), or the
+     * reason why there is none.
+     */
     record CitationResponse(OrganizationId by, Optional<Citation> citation, String cause, boolean unavailable) {
         private static CitationResponse unavailable(OrganizationId by, String cause) {
             return new CitationResponse(by, Optional.empty(), cause, true);
@@ -56,7 +66,10 @@ final class RemoteCitationClient {
         return client.hasEndpoint(organization);
     }
 
-    /** Requests a citation. The future never fails; the response reports any error. */
+    /**
+     * Requests a citation (proof that a clinical entry was committed) from an organization. The future never fails; the
+     * response reports any error.
+     */
     Future<CitationResponse> ask(OrganizationId owner, Query query) {
         return client.get(owner, path(query), headers(query))
                 .map(reply -> read(owner, query, reply))
@@ -76,7 +89,7 @@ final class RemoteCitationClient {
                 .compose(reply -> reply.status() == 200
                         ? Future.succeededFuture(BillableVisit.listOf(
                                 StrictJson.read(reply.body().getBytes(), LIMITS)))
-                        : Future.failedFuture("its service returned HTTP status " + reply.status()))
+                        : Future.failedFuture("the organization's service returned HTTP status " + reply.status()))
                 .recover(failure -> Future.failedFuture(owner + ": " + failure.getMessage()));
     }
 
@@ -110,7 +123,7 @@ final class RemoteCitationClient {
                 return Submission.shows(citation, query.reference())
                                 || FhirReference.isGlobalId(query.reference().id())
                         ? new CitationResponse(owner, Optional.of(citation), "", false)
-                        : CitationResponse.unavailable(owner, "its service returned a citation of a different entry");
+                        : CitationResponse.unavailable(owner, "the organization's service returned proof of a different entry than the" + " requested one");
             }
             String detail =
                     tree instanceof Map<?, ?> problem && problem.get("detail") instanceof String text ? text : "";
@@ -124,7 +137,7 @@ final class RemoteCitationClient {
                     reply.status() >= SERVER_ERROR || reply.status() == 401);
         } catch (MalformedJsonException | MalformedException | IllegalArgumentException e) {
             return CitationResponse.unavailable(
-                    owner, "its service returned HTTP status %d without a citation".formatted(reply.status()));
+                    owner, ("the organization's service returned HTTP status %d without the requested" + " proof of the entry").formatted(reply.status()));
         }
     }
 }

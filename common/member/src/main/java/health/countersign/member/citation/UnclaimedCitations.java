@@ -18,11 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds citations that were requested for a claim that was never submitted. The requester may have been browsing out of
- * curiosity.
+ * Finds requests for citations (clinical fields disclosed as proof for a claim) that no claim followed. The requester
+ * may have been browsing out of curiosity.
  */
 public record UnclaimedCitations(OrganizationId self, Session session) {
-    /** The time within which a claim must follow its citation. */
+    /** The time within which an organization must submit a claim after requesting proof of the billed care. */
     private static final Duration TIMEOUT = Duration.ofDays(30);
     /** Tolerance for skew between the event log's clock and the local clock. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
@@ -30,7 +30,8 @@ public record UnclaimedCitations(OrganizationId self, Session session) {
     private static final int PAGE_SIZE = 1_000;
 
     /**
-     * Returns the first unclaimed citations of other organizations after the audit log sequence number {@code after}.
+     * Returns the audit entries in which another organization requested a citation (proof of billed care) but submitted
+     * no claim. Starts after the audit log sequence number {@code after}.
      */
     public List<LoggedAccess> find(long after, Instant now, int limit) {
         List<LoggedAccess> found = new ArrayList<>();
@@ -69,8 +70,8 @@ public record UnclaimedCitations(OrganizationId self, Session session) {
     }
 
     /**
-     * Returns whether a change references the visit. If this organization cannot read the change, it knows only that it
-     * is a bill, and assumes a match.
+     * Returns whether a billing change references the given Encounter. Also returns true if this organization cannot
+     * read the change.
      */
     private boolean referencesVisit(ChangeId change, String visit) {
         String id = visit.substring(Math.max(visit.lastIndexOf('/'), visit.lastIndexOf(':')) + 1);

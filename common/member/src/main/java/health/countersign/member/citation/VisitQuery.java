@@ -32,7 +32,10 @@ public record VisitQuery(
     private static final int MAX_PROVIDERS = 10;
     private static final int MAX_DAYS = 366;
 
-    /** Parses the parameters of a request. Throws the problem {@code malformed} if they are invalid. */
+    /**
+     * Parses the query parameters of a request. Throws a {@code ProblemException} with the code {@code malformed} if
+     * they are invalid.
+     */
     public static VisitQuery of(MultiMap parameters) {
         VisitQuery query = read(parameters);
         if (query.to.isBefore(query.from) || query.to.toEpochDay() - query.from.toEpochDay() > MAX_DAYS) {

@@ -1,2 +1,5 @@
-/** Fetches citations of other organizations' care for the claims that need them. */
+/**
+ * Obtains the citations that claims need: proofs that the billed clinical entries were committed, usually by other
+ * organizations.
+ */
 package health.countersign.member.citation;

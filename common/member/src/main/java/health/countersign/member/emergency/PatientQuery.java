@@ -78,8 +78,8 @@ public record PatientQuery(JsonNode patient, String reason) {
     }
 
     /**
-     * Returns whether a match is close enough. The clinician cannot see the Patient before opening the card, so a
-     * similar name or birth date is not enough: it could belong to a twin or a namesake.
+     * Returns whether a match is close enough. The clinician cannot see the Patient before taking emergency access to
+     * the card. A merely similar name or birth date is therefore not enough: it could belong to a twin or a namesake.
      */
     private static boolean isClose(PatientMatch match) {
         return match.grade() == MatchGrade.CERTAIN

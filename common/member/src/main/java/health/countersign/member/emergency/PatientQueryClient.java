@@ -21,7 +21,11 @@ public final class PatientQueryClient {
 
     private final Optional<OutboundClient> client;
 
-    /** @param scope the scope that the other services require */
+    /**
+     * Creates the client.
+     *
+     * @param scope the token scope that the other members' services require
+     */
     public PatientQueryClient(Vertx vertx, Optional<OutboundContext> outbound, String scope) {
         this.client = outbound.map(settings -> new OutboundClient(vertx, settings, scope, MAX_RESPONSE_BYTES));
     }
@@ -48,7 +52,8 @@ public final class PatientQueryClient {
     }
 
     /**
-     * Parses a response. A parser's error message can quote the response, so it is replaced before it reaches the log.
+     * Parses another member's response. A parse error is replaced with a generic message, because the original could
+     * quote the response in the log.
      */
     private static Future<PatientQueryResult> parse(OrganizationId member, Buffer response) {
         return Future.succeededFuture(response)

@@ -35,7 +35,10 @@ public record PatientQueryResult(List<CardId> cards, boolean ambiguous, List<Org
         return new PatientQueryResult(List.of(), false, List.of(member));
     }
 
-    /** Combines results. Matches are the same person if they share a card, directly or through another match. */
+    /**
+     * Combines the results of several searches. Two matches count as the same patient if they share a card, directly or
+     * through another match.
+     */
     public static PatientQueryResult combine(List<PatientQueryResult> results) {
         List<List<CardId>> remaining = results.stream()
                 .map(PatientQueryResult::cards)

@@ -23,7 +23,11 @@ public final class RemoteEmergencyAccessClient {
 
     private final Optional<OutboundClient> client;
 
-    /** @param scope the scope that the other services require */
+    /**
+     * Creates the client.
+     *
+     * @param scope the token scope that the other members' services require
+     */
     public RemoteEmergencyAccessClient(Vertx vertx, Optional<OutboundContext> outbound, String scope) {
         this.client = outbound.map(context -> new OutboundClient(vertx, context, scope, MAX_BYTES));
     }

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 public record ErasureHolders(LocalMember self, Session session) {
 
     /**
-     * Returns the former parties and the readers of a card that can read one of these sections and are not parties now.
+     * Returns the non-parties that may hold data of the given sections: the card's former parties, and organizations
+     * that read it by consent. Only those that may read one of the sections are included.
      */
     List<OrganizationId> otherHolders(CardId card, Parties parties, Set<Section> sections) {
         Epoch epoch = self.epoch();
@@ -44,7 +45,7 @@ public record ErasureHolders(LocalMember self, Session session) {
 
     /**
      * Applies a committed erasure. This organization keeps its data if it has left the consortium, or if it is a former
-     * party that was not asked.
+     * party that was not asked to approve the erasure.
      */
     public void erase(Proposal erasure) {
         Header header = erasure.header();
@@ -64,8 +65,9 @@ public record ErasureHolders(LocalMember self, Session session) {
     }
 
     /**
-     * Returns whether this organization has left, according to the lane's epoch. A read model rebuild therefore repeats
-     * the erasures that the organization approved while it was a member.
+     * Returns whether this organization had left the consortium in the current epoch of the card's lane. The lane's
+     * epoch is used instead of the latest one, so that rebuilding the read model repeats the erasures from before it
+     * left.
      */
     private boolean hasLeft(Header header) {
         Epoch epoch = self.epochContext(session, self.lane(header.card())).epoch();

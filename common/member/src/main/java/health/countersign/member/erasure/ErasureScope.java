@@ -13,14 +13,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The cards that the erasure of one card must cover, as far as this organization knows them.
+ * The cards that must be erased together with one card, as far as this organization knows them.
  *
- * @param cards the card and its undisputed linked cards
- * @param warnings the codes of the {@link IdentityWarning}s that point to further cards, which are not covered
+ * @param cards the card and the same patient's linked cards, except those whose Patients conflict
+ * @param warnings the codes of the {@link IdentityWarning}s that suggest further cards, which are not covered
  */
 record ErasureScope(SortedSet<CardId> cards, List<String> warnings) {
 
-    /** @param section {@link Section#IDENTITY} for the whole card */
+    /**
+     * Returns the cards that must be erased together with the given card.
+     *
+     * @param section the section to erase; {@link Section#IDENTITY} for the whole card
+     */
     static ErasureScope of(Session session, CardId card, Section section) {
         SortedSet<CardId> cards =
                 new TreeSet<>(new JoinedCards(session).person(card).undisputed());
@@ -35,7 +39,10 @@ record ErasureScope(SortedSet<CardId> cards, List<String> warnings) {
                 .of(List.of(card)).stream().map(IdentityWarning::code).toList();
     }
 
-    /** Stores the scope for each of its cards, before the erasure of one of them deletes their links. */
+    /**
+     * Stores this set of linked cards under each of its cards. Call this before erasing one of them, because the
+     * erasure deletes the links.
+     */
     void store(Session session) {
         new ErasureScopeTable(session).put(new ErasureScopeTable.Scope(List.copyOf(cards), warnings));
     }

@@ -53,7 +53,10 @@ public record ErasureSigner(LocalMember self, Session session) {
 
     private static final Bytes EMPTY = Bytes.of(new byte[0]);
 
-    /** Close to the maximum deadline, because people review erasures manually. */
+    /**
+     * How long reviewers have to respond to an erasure. It is close to the maximum, because people review erasures
+     * manually.
+     */
     private static final Duration DEADLINE = Header.MAX_DEADLINE.minusHours(1);
 
     /**
@@ -74,7 +77,7 @@ public record ErasureSigner(LocalMember self, Session session) {
             throw new ProblemException(
                     422,
                     "policy-unsatisfiable",
-                    "Policy cannot be satisfied",
+                    "Approval policy cannot be satisfied",
                     "No other member holds this data, so nobody can approve the erasure.");
         }
         Proposal proposal = new Proposal(header, self.sign(own, Proposal.signedBytes(header)));
@@ -87,8 +90,8 @@ public record ErasureSigner(LocalMember self, Session session) {
     }
 
     /**
-     * Returns this organization's open erasure of the section if it is still valid, and otherwise signs a new one. A
-     * caller that requests the erasure of linked cards one by one thus gets one proposal for each card.
+     * Returns this organization's undecided erasure proposal for the section if it is still valid, and otherwise signs
+     * a new one. This prevents duplicate proposals if a caller requests the erasure of each linked card separately.
      */
     OutboxRecord proposeOnce(CardId card, Section section, Instant now) {
         return new VersionTable(session)
@@ -161,8 +164,7 @@ public record ErasureSigner(LocalMember self, Session session) {
         Header header = stored.header();
         Epoch epoch = self.epochContext(session, self.lane(header.card())).epoch();
         if (header.author().equals(self.id()) || !epoch.holders(header).contains(self.id())) {
-            throw Problems.forbidden("Only the other holders of the data can respond to an erasure request."
-                    + " Its author can withdraw it.");
+            throw Problems.forbidden("Only the other organizations that hold the data can respond to an erasure request." + " The request's author can withdraw it instead.");
         }
         ReviewResponse response = signResponse(ProposalSigner.keys(self, epoch), stored, keepUntil);
         Optional<ReviewResponse> existing = new ReviewResponseTable(session).own(change);
@@ -198,8 +200,7 @@ public record ErasureSigner(LocalMember self, Session session) {
                     409,
                     "holders-missing",
                     "Erasure omits data holders",
-                    ("The erasure request does not include these holders of the data: %s."
-                                    + " Its author must submit a new request.")
+                    ("The erasure request omits these organizations, which also hold the data: %s." + " The request's author must submit a new request.")
                             .formatted(missing));
         }
     }

@@ -26,17 +26,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Extends an erasure to all linked cards of a person, and reports the progress of each card. Each card gets its own
- * proposal, because each has its own holders, who respond for that card alone.
+ * Extends an erasure to all linked cards of a patient, and reports the progress of each card. Each card gets its own
+ * proposal, because different organizations may hold each card and must approve its erasure.
  */
 public record LinkedErasures(LocalMember self, Session session) {
     private static final String NOTHING_TO_ERASE = "nothing-to-erase";
 
     /**
-     * The signed erasures of one request.
+     * The signed erasure proposals of one request.
      *
-     * @param erasures the erasure of the requested card first, unless that card has nothing to erase
-     * @param report the fields {@code linked} and {@code flags} for the first erasure
+     * @param erasures one proposal per card; the requested card comes first, unless it has nothing to erase
+     * @param report the JSON fields {@code linked} and {@code flags} for the status of the first proposal
      */
     public record ErasureProposals(List<OutboxRecord> erasures, ObjectNode report) {}
 
@@ -75,7 +75,10 @@ public record LinkedErasures(LocalMember self, Session session) {
         return new ErasureProposals(erasures, report(first, failures));
     }
 
-    /** Returns the fields {@code linked} and {@code flags} for the status of an erasure. Empty lists are omitted. */
+    /**
+     * Returns two JSON fields for an erasure's status: {@code linked}, the progress on the patient's other cards, and
+     * {@code flags}, warnings about further cards. Empty lists are omitted.
+     */
     public ObjectNode report(Header erasure) {
         return report(erasure, Map.of());
     }
@@ -113,8 +116,8 @@ public record LinkedErasures(LocalMember self, Session session) {
     }
 
     /**
-     * Finds the corresponding erasure of a linked card. A section can be written again, so a section erasure that was
-     * committed before this one was proposed is ignored.
+     * Finds the erasure on another card of the same patient that corresponds to the given erasure. An older committed
+     * erasure of only that section is ignored, because the section may have been written again since.
      */
     private Optional<StoredProposal> counterpart(CardId card, Header erasure) {
         ProposalTable proposals = new ProposalTable(session);

@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Completes erasures: deletes attachment files, rewrites the store's files, and then signs the receipt. It also stores
- * the receipts of all holders. Confined to the organization's event loop.
+ * Completes erasures: deletes attachment files, rewrites the store's files, and then signs a receipt (a confirmation of
+ * the deletion). It also stores the receipts of all organizations that held the data. Confined to the organization's
+ * event loop.
  */
 public final class ReceiptHandler {
 
@@ -31,8 +32,8 @@ public final class ReceiptHandler {
     private final AttachmentFiles files;
 
     /**
-     * Whether to resend all receipts, because the event log may have lost some. It is set at startup and after a lane
-     * was truncated.
+     * Whether to resend all receipts (signed confirmations of erasures), because Kafka may have lost some. It is set at
+     * startup and after a partition was truncated.
      */
     private boolean all = true;
 
@@ -47,15 +48,15 @@ public final class ReceiptHandler {
     }
 
     public void start(PeriodicTasks periodicTasks) {
-        periodicTasks.every(Duration.ofSeconds(3), "complete an erasure or send its receipt", this::poll);
+        periodicTasks.every(Duration.ofSeconds(3), "complete an erasure or send its signed confirmation", this::poll);
     }
 
-    /** Schedules all of this organization's receipts to be sent again. */
+    /** Schedules all of this organization's receipts (signed confirmations of erasures) to be sent again. */
     public void resendAll() {
         all = true;
     }
 
-    /** Stores a receipt from the event log if the organization that it names has signed it. */
+    /** Stores a receipt (an organization's confirmation of an erasure) from Kafka, if its signature is valid. */
     public Future<Void> onReceipt(ErasureReceipt receipt) {
         return store.update(session -> {
             self.loadEpochs(session);
@@ -77,7 +78,10 @@ public final class ReceiptHandler {
                 .onFailure(failure -> all = true);
     }
 
-    /** Removes erased data from the files, and returns whether any erasure was pending. */
+    /**
+     * Removes erased data from the attachment storage and the database files. Returns whether any erasure was waiting
+     * for this step.
+     */
     private Future<Boolean> scrub() {
         return store.readCommitted(session -> new Erasures(session).unscrubbed())
                 .compose(pending -> pending.isEmpty()

@@ -46,7 +46,8 @@ public final class LocalMember {
     /**
      * Creates the identity of a member, or of an organization that is about to join the consortium.
      *
-     * @throws IllegalArgumentException if it is a founder and has neither its founding keys nor later ones
+     * @throws IllegalArgumentException if the organization is a founder and has neither its original keys nor rotated
+     *     ones
      */
     public LocalMember(OrganizationId id, KeyRing keys, Consortium consortium, SignatureVerifier verifier) {
         this.id = id;
@@ -88,12 +89,17 @@ public final class LocalMember {
         new EpochTable(session).amendmentsAfter(epoch().version()).forEach(epochs()::enter);
     }
 
-    /** Returns the context of a lane's current epoch, as seen by the session. */
+    /**
+     * Returns the object that builds and validates transactions in the lane's current epoch, as seen by the session.
+     */
     public EpochContext epochContext(Session session, int lane) {
         return epochContextAt(session, new EpochTable(session).version(lane));
     }
 
-    /** Returns the context of a consortium version that a lane in the store has entered. */
+    /**
+     * Returns the object that builds and validates transactions under the given consortium version. A lane in the store
+     * must have entered that version.
+     */
     public EpochContext epochContextAt(Session session, long version) {
         if (version > epoch().version()) {
             loadEpochs(session);
@@ -173,12 +179,15 @@ public final class LocalMember {
                 && new Erasures(session).cover(header);
     }
 
-    /** Returns whether a change names this organization as a party or as a reader by consent. */
+    /** Returns whether a change names this organization as a party, or as a reader that has the patient's consent. */
     public boolean isAddressed(Header header) {
         return isAmong(header.parties()) || header.readers().contains(id);
     }
 
-    /** Returns whether a change names this organization in any capacity. All other proposals are ignored. */
+    /**
+     * Returns whether a change names this organization in any role: party, new party, reader by consent, or approver of
+     * an erasure. The organization ignores all other changes.
+     */
     public boolean isInvolved(Header header) {
         return isAddressed(header)
                 || header.handover().filter(next -> next.parties().contains(id)).isPresent()
@@ -195,7 +204,10 @@ public final class LocalMember {
         return epoch().isParty(parties, id);
     }
 
-    /** Returns the parties of an open card that this organization can read or could read in the past. */
+    /**
+     * Returns the parties of a card on the ledger. Returns empty unless this organization can read the card or could in
+     * the past.
+     */
     public Optional<Parties> visibleParties(Session session, CardId card) {
         return new CardTable(session)
                 .parties(card)
@@ -211,8 +223,8 @@ public final class LocalMember {
     }
 
     /**
-     * Returns whether this organization can see a card and {@code other} is one of its parties, or is this organization
-     * itself.
+     * Returns whether this organization may share a card's data with {@code other}. This organization must be able to
+     * see the card, and {@code other} must be a party or this organization itself.
      */
     public boolean shares(Session session, CardId card, OrganizationId other) {
         return visibleParties(session, card)

@@ -40,15 +40,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Imports the keys and contents that another reader sent. They are checked against the ledger's commitments, so a
- * sender of false data can do no harm.
+ * Imports the section keys and change contents that another organization sent on request. They are checked against the
+ * hashes on the ledger, so a sender of false data can do no harm.
  */
 record KeyRecoveryReceiver(LocalMember self, Session session) {
     private static final Logger LOG = LoggerFactory.getLogger(KeyRecoveryReceiver.class);
 
     /**
-     * The result of importing a record: the card sections of which more can now be read, and the responses to proposals
-     * that were waiting for the keys.
+     * The result of importing one Kafka record of keys or contents.
+     *
+     * @param sections the card sections that received data
+     * @param responses the approvals and refusals of proposals that were waiting for the keys
      */
     record ImportResult(Set<KeyRequestKey> sections, List<ReviewResponse> responses) {}
 
@@ -83,8 +85,8 @@ record KeyRecoveryReceiver(LocalMember self, Session session) {
     }
 
     /**
-     * Imports a record. Contents are imported first, because keys are verified against the content of the change that
-     * introduced them.
+     * Imports the keys and change contents in a Kafka record. Contents are imported first, because keys are verified
+     * against the content of the change that introduced them.
      */
     ImportResult importData(LoggedEvents record, Reviewer reviewer) {
         ImportResult importResult = new ImportResult(new HashSet<>(), new ArrayList<>());
@@ -193,8 +195,8 @@ record KeyRecoveryReceiver(LocalMember self, Session session) {
     }
 
     /**
-     * Verifies the keys against the change that introduced them. The ledger does not store the id of the index key, but
-     * the touch keys of that change were derived with it.
+     * Returns whether the received keys belong to the change that introduced them. The section key must decrypt the
+     * change's content. The index key has no id on the ledger, so it must instead reproduce the change's touch keys.
      */
     private boolean matchesChange(Proposal keyChange, SectionKeys keys) {
         Set<TouchKey> touched =

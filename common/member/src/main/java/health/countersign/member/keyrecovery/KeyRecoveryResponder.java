@@ -36,15 +36,15 @@ record KeyRecoveryResponder(LocalMember self, Session session) {
     /**
      * The response to a key request.
      *
-     * @param keys one record for each set of keys, latest first; each includes the content against which its keys are
-     *     verified
+     * @param keys one Kafka record for each set of keys, latest first; each includes the change content with which the
+     *     receiver verifies those keys
      */
     record RecoveryPayload(List<List<Event>> keys, List<Event> contents) {}
 
     /**
-     * Returns how many other readers get to respond before this organization. Returns empty if it must not respond:
-     * either the requester cannot read the section as a party or by consent, or this organization is not another party
-     * that reads it.
+     * Returns this organization's position in the order in which parties respond to a key request, starting at 0.
+     * Returns empty if the requester is not entitled to read the section. Also returns empty if this organization is
+     * the requester, or is not a party that reads the section.
      */
     OptionalInt responderRank(KeyRequest request) {
         List<OrganizationId> readers = new CardTable(session)
@@ -85,7 +85,7 @@ record KeyRecoveryResponder(LocalMember self, Session session) {
         Epoch epoch = self.epoch();
         Optional<OrganizationKeys> own = self.keys(epoch);
         if (own.isEmpty() || responderRank(request).isEmpty()) {
-            return Optional.empty(); // the state changed while the request waited for its turn
+            return Optional.empty(); // keys or access rights may have changed while the response was delayed
         }
         KeyWrapper wrapper =
                 new KeyWrapper(epoch.document().version(), self.id(), own.get().approval());
@@ -125,8 +125,8 @@ record KeyRecoveryResponder(LocalMember self, Session session) {
     }
 
     /**
-     * Returns the ciphertext of a change. A request may name any change, because a reader without the keys learns
-     * nothing from it.
+     * Returns the stored ciphertext of a change. No permission is checked, because a requester without the keys learns
+     * nothing from the ciphertext.
      */
     private Optional<ContentGiven> content(ChangeId change) {
         Optional<Bytes> ciphertext = new ProposalTable(session).find(change).flatMap(StoredProposal::ciphertext);

@@ -27,11 +27,14 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Requests missing keys and contents from other readers, and responds to their requests. */
+/** Requests missing section keys and change contents from other organizations, and responds to their requests. */
 public final class KeyRecoveryService {
     private static final long POLL_MILLIS = 5_000;
     private static final int POLLS_PER_TOPIC_CHECK = 60;
-    /** Even the first responder waits, because another reader's response may already be in the event log. */
+    /**
+     * The delay before the first-ranked organization responds to a key request. It waits because another organization's
+     * response may already be in Kafka.
+     */
     private static final long FIRST_TURN_MILLIS = 1_000;
 
     private static final long TURN_MILLIS = 10_000;
@@ -51,7 +54,12 @@ public final class KeyRecoveryService {
     private long polls;
     private long timer;
 
-    /** @param receipts receives erasure receipts, which share the topic with key requests */
+    /**
+     * Creates the service.
+     *
+     * @param receipts receives erasure receipts (signed confirmations of deletion), which share a Kafka topic with key
+     *     requests
+     */
     public KeyRecoveryService(
             LocalMember self,
             MemberContext memberContext,
@@ -184,8 +192,8 @@ public final class KeyRecoveryService {
     }
 
     /**
-     * Schedules the response. Only one reader needs to respond, so each does so only if those ranked before it have
-     * not.
+     * Schedules the response to a key request, with a delay that grows with {@code rank}. Only one organization needs
+     * to respond, so this one responds only if none of those ranked before it has.
      */
     private void scheduleResponse(KeyRequest request, int rank) {
         KeyRequestKey requestKey = KeyRequestKey.of(request);

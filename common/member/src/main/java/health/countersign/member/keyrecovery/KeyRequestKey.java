@@ -7,8 +7,8 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 
 /**
- * Identifies a card section and a reader that is missing some of its data. Log compaction retains the last record for
- * each such key.
+ * The Kafka record key of a request for missing keys or contents: the card, the section and the requesting
+ * organization. Log compaction retains the last record for each key.
  */
 record KeyRequestKey(CardId card, Section section, OrganizationId reader) {
     static KeyRequestKey of(KeyRequest request) {
@@ -27,14 +27,19 @@ record KeyRequestKey(CardId card, Section section, OrganizationId reader) {
         return card + "/" + section + "/" + reader;
     }
 
-    /** Returns the record key for section keys that have been rotated {@code age} times since. */
+    /**
+     * Returns the Kafka record key for one generation of section keys.
+     *
+     * @param age 0 for the current keys, 1 for the previous ones, and so on
+     */
     String key(int age) {
         return age == 0 ? key() : key() + "/" + age;
     }
 
     /**
-     * Returns the record key for contents. They are read soon or requested again, so only the latest record needs to be
-     * retained.
+     * Returns the Kafka record key for change contents sent in response to a request. All such responses for the
+     * section and reader share this key. Retaining only the latest is enough, because the reader requests again
+     * whatever it missed.
      */
     String contentsKey() {
         return key() + "/contents";

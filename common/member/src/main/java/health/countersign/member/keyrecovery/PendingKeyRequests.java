@@ -21,9 +21,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Decides which key requests this organization sends. It scans the missing contents page by page, and requests only
- * those that are still missing at the next poll, because many arrive without a request. Unsuccessful requests are
- * repeated with exponential backoff.
+ * Decides when this organization requests missing keys and contents. It scans the changes with missing content page by
+ * page. A change is requested only if it is still missing at the next poll, because content often arrives without a
+ * request. Unsuccessful requests are repeated with exponential backoff.
  */
 final class PendingKeyRequests {
     private static final int PAGE_SIZE = 1_000;
@@ -51,7 +51,7 @@ final class PendingKeyRequests {
         Epoch epoch = self.epoch();
         if (epoch.version() > version) {
             version = epoch.version();
-            retries.clear(); // requests under an earlier version get no response
+            retries.clear(); // reset the backoff: requests made under an earlier consortium version get no response
         }
         Optional<OrganizationKeys> own = self.keys(epoch);
         if (own.isEmpty()) {

@@ -1,5 +1,6 @@
 /**
- * Recovers the data that a reader of a section is missing: keys that never arrived or were lost with the read model,
- * and contents that the event log no longer retains. The reader sends a request, and another reader responds.
+ * Recovers data that an organization may read but does not have. Keys may never have arrived or may have been lost with
+ * the read model, and Kafka may no longer retain a change's content. The organization sends a request, and another
+ * reader of the section responds.
  */
 package health.countersign.member.keyrecovery;

@@ -20,14 +20,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proposes the changes of {@link LinkedConsents} after a Consent or a link has changed. Calls must not overlap, or both
- * would propose the same copy.
+ * Copies Consents between the linked cards of a patient, by proposing the changes that {@link LinkedConsents} computes.
+ * Runs after a Consent or a link has changed. Calls must not overlap, or they would propose the same copy twice.
  */
 public record ConsentCopier(LocalMember self, StoreExecutor store, Submitter submitter, InstantSource clock) {
     private static final int BATCH_SIZE = 200;
     private static final Logger LOG = LoggerFactory.getLogger(ConsentCopier.class);
 
-    /** Checks a batch of the Consents that have changed since the last call. */
+    /**
+     * Takes a batch of the Consents that have changed since the last call, and updates their copies on the patient's
+     * linked cards.
+     */
     public Future<Void> checkChangedConsents() {
         return store.read(session -> new ResourceRepository(session).consentsNotCompared(BATCH_SIZE))
                 .compose(consents -> consents.isEmpty()
@@ -37,7 +40,10 @@ public record ConsentCopier(LocalMember self, StoreExecutor store, Submitter sub
                                         session -> new ResourceRepository(session).markCompared(consents))));
     }
 
-    /** Checks the cards of these changed Patients or Consents, and all cards that they have ever been linked with. */
+    /**
+     * Updates the Consent copies that the changed Patients or Consents may affect. Checks their cards, and all cards
+     * that were ever linked to those.
+     */
     public Future<Void> check(List<StoredResource> changed) {
         return store.read(session -> affected(session, changed))
                 .compose(cards -> SequentialFutures.each(
@@ -59,7 +65,10 @@ public record ConsentCopier(LocalMember self, StoreExecutor store, Submitter sub
         return List.copyOf(cards);
     }
 
-    /** A permanent refusal must not block other cards. Readers are still warned that the linked card is unavailable. */
+    /**
+     * Submits a change to a Consent copy. A permanent error is only logged, so that it does not block other cards.
+     * Readers are still warned that the linked card is unavailable.
+     */
     private Future<Void> propose(Submission change) {
         return submitter.enqueue(change).<Void>mapEmpty().recover(failure -> {
             if (failure instanceof ProblemException refusal

@@ -15,9 +15,12 @@ import java.util.List;
 public record DuplicateWarning(Session session) {
     public static final String CODE = IdentityWarning.POSSIBLY_SAME_PERSON.code();
 
-    /** The message does not name the other Patient. Reading that Patient is a separate, audited request. */
+    /**
+     * The text of the duplicate warning. It does not name the other Patient, because reading that Patient requires a
+     * separate, audited request.
+     */
     public static final String MESSAGE =
-            "This person may already have another card. Review the pair at /v1/possible-duplicates.";
+            "This patient may already have another card. Compare the two cards at /v1/possible-duplicates.";
 
     /** The value of the HTTP header {@code Warning}. */
     public static final String HEADER = "199 - \"" + CODE + ": " + MESSAGE + "\"";
@@ -30,12 +33,12 @@ public record DuplicateWarning(Session session) {
         return caller.access(Permission.SEARCH, "Patient") == FhirAccess.ALL;
     }
 
-    /** Returns whether a committed card has a possible duplicate about which nobody has decided. */
+    /** Returns whether a committed card has a possible duplicate that no user has reviewed yet. */
     public boolean appliesTo(CardId card) {
         return new IdentityWarnings(session).of(List.of(card)).contains(IdentityWarning.POSSIBLY_SAME_PERSON);
     }
 
-    /** Returns whether a Patient in a submission that opens a card matches a committed Patient. */
+    /** Returns whether a submission that creates a new card contains a Patient that matches a committed Patient. */
     public boolean appliesTo(Submission opening) {
         return opening.resources().stream().anyMatch(this::matchesStoredPatient);
     }

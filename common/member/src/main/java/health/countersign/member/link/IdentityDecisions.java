@@ -33,8 +33,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Turns a person's decision about two cards into one change for each card. The change adds a Patient entry that holds
- * only the decision, which every released version accepts, and removes the statements that contradict the decision.
+ * Builds the changes that record a user's decision on whether two cards belong to the same patient, one change for each
+ * card. Each change adds a Patient entry that holds only the decision, a form that every release accepts. It also
+ * removes the links and earlier decisions that contradict the new one.
  */
 public record IdentityDecisions(LocalMember self, Session session) {
     private static final String PATIENT = "Patient";
@@ -43,7 +44,8 @@ public record IdentityDecisions(LocalMember self, Session session) {
     private static final String REFERENCE = "reference";
 
     /**
-     * Returns the changes that record a decision. A card that already records it gets none.
+     * Returns the changes that record whether two cards belong to the same patient. A card that already records this
+     * decision gets no change.
      *
      * @throws ProblemException 404 if a card is not available here, 403 if this organization may not write both cards,
      *     409 if the link needs a confirmation by another organization
@@ -109,8 +111,8 @@ public record IdentityDecisions(LocalMember self, Session session) {
     }
 
     /**
-     * Builds the Patient entry that records a decision. Its link to a Patient of the same card tells reviewers that the
-     * entry is about the card's person.
+     * Builds the Patient entry that records whether another card belongs to the same patient. The entry also links to a
+     * Patient of its own card, which tells reviewers that it describes that card's patient.
      */
     private ObjectNode statement(StoredResource source, StoredResource target, PersonDecision decision) {
         String name = "%s decides on %s about %s".formatted(self.id(), source.card(), target.card());

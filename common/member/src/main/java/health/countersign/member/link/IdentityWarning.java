@@ -2,7 +2,10 @@ package health.countersign.member.link;
 
 import java.util.Locale;
 
-/** A reason why a person's record may be incomplete or mixed. The messages never reveal who the other person is. */
+/**
+ * A warning that a patient's record may be incomplete or may contain another patient's data. The messages never reveal
+ * who the other patient is.
+ */
 public enum IdentityWarning {
     LINKED_CARD_UNAVAILABLE("This record is linked to another record of the same person that is not available at this"
             + " organization. Entries, including allergies, may be missing."),

@@ -10,9 +10,12 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Finds the warnings that every response about a person must carry. */
+/**
+ * Finds the warnings that every response about a patient must carry, such as a possible duplicate or an unavailable
+ * linked card.
+ */
 public record IdentityWarnings(Session session) {
-    /** Returns the warnings for the people of these cards, each of whom may have further linked cards. */
+    /** Returns the warnings for the patients of the given cards, taking each patient's linked cards into account. */
     public Set<IdentityWarning> of(Collection<CardId> cards) {
         Set<IdentityWarning> warnings = EnumSet.noneOf(IdentityWarning.class);
         Set<CardId> seen = new HashSet<>();

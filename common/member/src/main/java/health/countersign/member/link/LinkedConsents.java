@@ -34,12 +34,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Computes the changes that make each enforced Consent apply to all cards of its person. An original is copied to each
- * linked card, an edit of a copy is applied to its original, and a copy ends when its link does. For each pair of cards
- * exactly one organization, a party of both, is responsible.
+ * Computes the changes that make each enforced Consent apply to all linked cards of its patient. The original Consent
+ * is copied to each linked card. An edit of a copy is applied to the original. A copy is deactivated when the cards are
+ * unlinked. For each pair of cards, exactly one organization that is a party of both proposes these changes.
  */
 public record LinkedConsents(LocalMember self, Session session) {
-    /** The fields without references to other entries, which would not resolve on the linked card. */
+    /**
+     * The Consent fields that are copied to a linked card. Fields that reference other entries are excluded, because
+     * the references would not resolve there.
+     */
     private static final List<String> COPIED =
             List.of("status", "scope", "category", "dateTime", "policy", "policyRule", "provision");
 
@@ -55,7 +58,10 @@ public record LinkedConsents(LocalMember self, Session session) {
         }
     }
 
-    /** Returns the changes that this organization must propose for the cards of one person. */
+    /**
+     * Returns the changes that this organization must propose to synchronize the Consents of one patient's linked
+     * cards.
+     */
     public List<Submission> requiredChanges(CardId card, Instant now) {
         if (!self.epoch().allows(ProtocolFeature.CONSENT)) {
             return List.of();
@@ -95,7 +101,8 @@ public record LinkedConsents(LocalMember self, Session session) {
                     .map(copy -> ServiceChanges.of(target, REASON, List.of(copy), Map.of()));
         }
         Consent copy = existing.get();
-        // A client that does not know the extension drops it when it updates a copy.
+        // The extension that names the copy's original may be absent, because a client that does not know it drops it
+        // on update.
         Optional<ConsentCopy> copied = ConsentCopy.of(copy.tree());
         boolean current = copied.equals(Optional.of(origin));
         boolean edited = EDITABLE.stream()
@@ -138,7 +145,10 @@ public record LinkedConsents(LocalMember self, Session session) {
         return next;
     }
 
-    /** Ends a copy whose original is erased or no longer belongs to this person. */
+    /**
+     * Returns a change that deactivates a copied Consent if its original was erased or is on a card that is no longer
+     * linked.
+     */
     private Optional<Submission> endOrphan(Consent copy, Set<CardId> person) {
         return ConsentCopy.of(copy.tree())
                 .filter(origin -> copy.tree().path(STATUS).asText().equals("active"))
@@ -148,7 +158,8 @@ public record LinkedConsents(LocalMember self, Session session) {
                         isResponsible(origin.card(), copy.card(), copy.stored().change()))
                 .map(origin -> {
                     ObjectNode next = ended(copy.tree());
-                    // No version of the original has this id, so the copy is renewed if the cards are linked again.
+                    // Record a version id that the original never had, so that the copy counts as outdated and is
+                    // renewed if the cards are linked again.
                     new ConsentCopy(origin.card(), origin.id(), copy.stored().change()).writeTo(next);
                     return copy.update(next);
                 });
@@ -159,8 +170,8 @@ public record LinkedConsents(LocalMember self, Session session) {
     }
 
     /**
-     * Returns whether this organization is responsible for a pair of cards. The author of the Consent is responsible if
-     * it is a party of both cards. Otherwise the first such party is.
+     * Returns whether this organization is the one that copies a Consent between two cards. That is the Consent's
+     * author if it is a party of both cards, and otherwise the common party with the lowest id.
      */
     private boolean isResponsible(CardId one, CardId other, ChangeId version) {
         List<OrganizationId> common =
@@ -189,7 +200,10 @@ public record LinkedConsents(LocalMember self, Session session) {
                                 && missing.reason() != ContentState.DAMAGED);
     }
 
-    /** Returns whether a version of the entry is already proposed. Its commit will trigger another check. */
+    /**
+     * Returns whether an undecided proposal already writes the submission's Consent. When that proposal is committed,
+     * the copies are checked again.
+     */
     private boolean isPending(Submission change) {
         String name = change.entries().get(0).name();
         return new EntryTable(session)

@@ -15,11 +15,15 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Extends a handover to the other cards of the same person. The parties that the handover names become parties of each
- * linked card, and the parties that it removes are removed from each. A party of only a linked card keeps that card.
+ * Extends a handover (a change of a card's parties) to the patient's linked cards. The parties that the handover names
+ * are added to each linked card, and the parties that it removes are removed from each. Any other party of a linked
+ * card remains a party of that card.
  */
 public record LinkedHandovers(LocalMember self, Session session) {
-    /** Returns a handover for each linked card whose parties change. Signing it checks the permission. */
+    /**
+     * Returns a handover (a change of parties) for each linked card whose parties must change too. Permissions are
+     * checked later, when each handover is signed.
+     */
     public List<Submission> of(Submission submission) {
         return submission.handover().stream()
                 .flatMap(handover -> new JoinedCards(session)

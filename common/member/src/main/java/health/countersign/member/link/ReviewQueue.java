@@ -13,9 +13,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the pairs of cards about which a person has to decide: links that contradict, and possible duplicates. */
+/** Lists card pairs that need manual review: linked cards whose Patients conflict, and possible duplicates. */
 public record ReviewQueue(Session session) {
-    /** A page ends after this many cards or pairs have been examined, even if all of them were already decided. */
+    /**
+     * The maximum number of cards or pairs to examine for one page. The page ends at this limit even if none of them
+     * needs review.
+     */
     private static final int MAX_EXAMINED = 2_000;
 
     private static final String LINKS = "links.";
@@ -44,9 +47,10 @@ public record ReviewQueue(Session session) {
     public record Page(List<Item> items, Optional<Position> next) {}
 
     /**
-     * A position in the queue. Links come first, because they are more urgent than possible duplicates.
+     * A position in the review queue. Disputed links come first, because they are more urgent than possible duplicates.
      *
-     * @param cards the last card with links, or the last pair of possible duplicates, before the position
+     * @param cards the last item before the position: one card while listing links, or two while listing possible
+     *     duplicates
      */
     public record Position(boolean inLinks, List<CardId> cards) {
         /** The position of the first page. */
@@ -73,7 +77,7 @@ public record ReviewQueue(Session session) {
         }
     }
 
-    /** Returns all open questions about the person of a card. */
+    /** Returns the disputed links and possible duplicates that await review for the patient of the given card. */
     public List<Item> of(CardId card) {
         PersonCards person = new JoinedCards(session).person(card);
         return Stream.concat(disputed(person).map(Item::of), duplicates(person).map(Item::of))
@@ -125,7 +129,7 @@ public record ReviewQueue(Session session) {
         return person.links().stream().filter(link -> !link.conflicts().isEmpty());
     }
 
-    /** Returns the possible duplicates of a person about which nobody has decided. */
+    /** Returns the possible duplicates of a patient's cards that no user has reviewed yet. */
     Stream<Pair> duplicates(PersonCards person) {
         return person.cards().stream()
                 .flatMap(card -> new DuplicateCandidates(session).of(card).stream())

@@ -15,7 +15,9 @@ import health.countersign.store.entry.StoredResource;
 import java.util.Comparator;
 import java.util.List;
 
-/** Renders an item of the {@link ReviewQueue} with both Patients, so that a person can compare them. */
+/**
+ * Renders an item of the {@link ReviewQueue} as JSON with the Patients of both cards, so that a user can compare them.
+ */
 public record ReviewReport(Session session) {
     private record Comparison(StoredResource first, StoredResource second, PatientMatch match) {}
 
@@ -59,8 +61,8 @@ public record ReviewReport(Session session) {
     }
 
     /**
-     * Returns the Patients of a card. Entries that hold only a link or a decision are included only if the card has no
-     * other Patient.
+     * Returns the Patients of a card that have demographics. If there are none, returns all of its Patients, including
+     * those that hold only a link or a same-patient decision.
      */
     private List<StoredResource> described(CardId card) {
         List<StoredResource> all = new ResourceRepository(session).ofCard(card, "Patient");

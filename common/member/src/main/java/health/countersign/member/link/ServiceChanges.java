@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Builds the changes that this package proposes. */
+/** Builds the submissions for Consent copies and for decisions on whether two cards belong to the same patient. */
 final class ServiceChanges {
     private static final Duration DEADLINE = Duration.ofDays(1);
 

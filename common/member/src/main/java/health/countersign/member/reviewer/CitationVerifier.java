@@ -15,12 +15,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Verifies citations against the commitment of the cited change, which is on the ledger or precedes the citing change
- * in the event log.
+ * Verifies citations (disclosed fields of another change, with Merkle proofs) against the content hash in that change's
+ * header. The cited change must be on the ledger, or precede the citing change in Kafka.
  */
 record CitationVerifier(Session session) {
 
-    /** The entries that a change's valid citations disclose, and the findings for its invalid citations. */
+    /**
+     * The result of verifying a change's citations (proofs of entries in other changes): the entries that the valid
+     * ones disclose, and the defects of the invalid ones.
+     */
     record VerificationResult(List<CitedEntry> entries, List<Finding> findings) {}
 
     VerificationResult check(Header header, List<Citation> citations) {
@@ -52,7 +55,10 @@ record CitationVerifier(Session session) {
         return valid ? Optional.empty() : Optional.of(RefusalReason.CITATION_FALSE);
     }
 
-    /** Returns the cited entries whose type and id are disclosed. The disclosed fields of other entries are ignored. */
+    /**
+     * Returns the entries that a citation (a proof of selected fields) discloses. Entries whose type or id is not
+     * disclosed are ignored.
+     */
     private static List<CitedEntry> citedEntries(Citation citation) {
         return citation.opened().stream()
                 .map(Citation.Leaf::entry)

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Responds to the validator's requests for the event log's time. It appends a tick event to the answers topic, which
- * only members may write. Duplicate ticks from several members are harmless.
+ * Responds when the validator asks for Kafka's current time. It appends a tick event, which the broker timestamps, to
+ * the topic for review responses. Only members may write that topic. Duplicate ticks from several members are harmless.
  */
 public record ClockTickResponder(OrganizationId self, EventLog log) {
     private static final int FIRST_LANE = 0;

@@ -65,8 +65,8 @@ record ContentReview(LocalMember self, RuleSet rules, Session session, ParsedEnt
     }
 
     /**
-     * Returns each name that the header touches, with its base. Returns empty unless the touches correspond exactly to
-     * the content.
+     * Resolves the header's touches to their names, each mapped to its base (the version that the author saw). Returns
+     * empty unless the touches correspond exactly to the content.
      */
     private static Optional<Map<String, Optional<ChangeId>>> touchedNames(Header header, Opened opened) {
         Map<TouchKey, String> names = new HashMap<>();

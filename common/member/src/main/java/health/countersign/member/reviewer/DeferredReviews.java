@@ -21,7 +21,10 @@ import java.util.Map;
  * it is rebuilt from the unanswered proposals, and the timeouts start again.
  */
 final class DeferredReviews {
-    /** Content that no reader supplies within this time may be lost everywhere, which must not block the card. */
+    /**
+     * How long a review waits for a card's missing history. After that, the content may be lost everywhere, and the
+     * review proceeds so that the card is not blocked.
+     */
     static final Duration HISTORY_TIMEOUT = Duration.ofMinutes(10);
 
     private static final int MAX_INCOMPLETE_CARDS = 50_000;
@@ -36,7 +39,10 @@ final class DeferredReviews {
         this.clock = clock;
     }
 
-    /** Returns whether the review of a change must wait. The first call for an incomplete card starts its timeout. */
+    /**
+     * Returns whether the review of a change must wait for missing content. If only the card's history is missing, the
+     * first call starts {@link #HISTORY_TIMEOUT} for that card.
+     */
     synchronized boolean mustWait(Header header, ReviewReadiness readiness) {
         return switch (readiness) {
             case READY -> {
@@ -65,7 +71,10 @@ final class DeferredReviews {
         return List.copyOf(deferred.keySet());
     }
 
-    /** Removes a change that is decided or no longer has to wait, and returns whether to review it now. */
+    /**
+     * Stops deferring a change if it is decided or its review no longer has to wait. Returns true if the caller should
+     * review it now.
+     */
     synchronized boolean release(Session session, ChangeId change) {
         Header header = deferred.get(change);
         boolean pending = new ProposalTable(session)

@@ -13,11 +13,16 @@ import health.countersign.store.proposal.ResubmissionTable;
 import health.countersign.store.proposal.StoredProposal;
 import java.util.Optional;
 
-/** Distinguishes proposals that ended without a decision from proposals that a member refused. */
+/**
+ * Distinguishes proposals that failed without a verdict, for example by expiring, from proposals that a member refused.
+ */
 public final class ExpiryClassifier {
     private ExpiryClassifier() {}
 
-    /** Returns whether a proposal of this organization ended without a decision and is still due for resubmission. */
+    /**
+     * Returns whether a proposal of this organization failed without being refused, for example by expiring, and is
+     * still waiting to be resubmitted.
+     */
     public static boolean awaitsResubmission(Session session, StoredProposal proposal) {
         return proposal.replacedBy().isEmpty()
                 && new ResubmissionTable(session)
@@ -27,8 +32,9 @@ public final class ExpiryClassifier {
     }
 
     /**
-     * Returns whether a proposal expired or was overtaken by an epoch or a handover, or was rejected only because a
-     * required proposal was.
+     * Returns whether a proposal failed without being refused. That is true if it expired, or if a new epoch or a
+     * change of the card's parties was committed first. It is also true if a proposal that it requires failed for one
+     * of these reasons.
      */
     public static boolean endedUndecided(Session session, StoredProposal proposal) {
         Optional<StoredProposal> cause = Optional.of(proposal);
@@ -46,7 +52,10 @@ public final class ExpiryClassifier {
         return cause.filter(last -> last.state() == ProposalState.EXPIRED).isPresent();
     }
 
-    /** Returns whether a rejection reports that an epoch or a handover reached the ledger first. */
+    /**
+     * Returns whether the reason for a rejection is that a new epoch or a change of the card's parties reached the
+     * ledger first.
+     */
     public static boolean reportsLedgerChange(Rejection rejection) {
         return rejection instanceof Rejection.ConsortiumChanged
                 || (rejection instanceof Rejection.Unsealable unsealable

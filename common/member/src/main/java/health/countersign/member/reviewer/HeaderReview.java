@@ -115,8 +115,8 @@ record HeaderReview(EpochContext context, Session session) {
     }
 
     /**
-     * Returns whether a handover is allowed: its new parties are members, and would be able to hand the card over
-     * again.
+     * Returns whether a handover (a change of the card's parties) is allowed. The new parties must be consortium
+     * members, and must be able to change the parties again.
      */
     private boolean mayHandOver(Header header, Handover handover) {
         Epoch epoch = context.epoch();
@@ -125,7 +125,10 @@ record HeaderReview(EpochContext context, Session session) {
                 && epoch.canBeWritten(Section.IDENTITY, Parties.of(handover.parties()));
     }
 
-    /** Returns whether the author has seen a handover on the ledger that is still undecided in the local store. */
+    /**
+     * Returns whether the change depends on a handover (a change of the card's parties) that this organization still
+     * sees as undecided. The author has already seen that handover on the ledger.
+     */
     boolean followsHandover(Header header) {
         return header.requires().stream()
                 .flatMap(need -> new ProposalTable(session).find(need).stream())

@@ -7,15 +7,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Determines which proposals have ended although their outcome is no longer in the event log, which retains proposals
- * forever but outcomes only for a limited time. A proposal has ended if its deadline and the retention period have
- * passed, and a later complete read of the ledger did not find the change. All times are event log times.
+ * Decides when to treat a pending proposal as expired although no rejection or expiry event was seen. Kafka retains
+ * proposals forever, but these events only for a limited time. Two conditions must hold. The proposal's deadline plus
+ * the retention period has passed, and a complete ledger read after that time did not find the change. All times are
+ * Kafka append times.
  */
 public final class OutcomeRetentionPolicy {
     private final Duration retention;
     private final Map<Integer, Instant> ledgerReadAt = new ConcurrentHashMap<>();
 
-    /** @param retention how long the event log retains outcomes */
+    /**
+     * Creates the policy.
+     *
+     * @param retention how long Kafka retains the validator's outcome events, such as rejections
+     */
     public OutcomeRetentionPolicy(Duration retention) {
         this.retention = retention;
     }
@@ -25,25 +30,34 @@ public final class OutcomeRetentionPolicy {
         ledgerReadAt.put(lane, time);
     }
 
-    /** Returns whether a proposal of this lane has ended, given that it is not on the ledger. */
+    /**
+     * Returns whether a proposal that is not on the ledger can be treated as expired. That is true if its deadline plus
+     * Kafka's retention period had passed when the lane was last read from the ledger.
+     */
     public boolean hasEnded(int lane, Header header) {
         return isPastRetention(header, ledgerReadAt.getOrDefault(lane, Instant.EPOCH));
     }
 
     /**
-     * Returns whether a proposal could still receive responses when the ledger was read. An older proposal was answered
-     * before then, if at all.
+     * Returns whether a proposal's deadline had not yet passed when its lane was last read from the ledger. Only such a
+     * proposal can still need a response.
      */
     public boolean isRecent(int lane, Header header) {
         return !header.deadline().isBefore(ledgerReadAt.getOrDefault(lane, Instant.MAX));
     }
 
-    /** Returns whether the outcome of a proposal with this header is past retention at the given time. */
+    /**
+     * Returns whether, at the given time, the proposal's deadline lies further back than Kafka retains rejection and
+     * expiry events.
+     */
     public boolean isPastRetention(Header header, Instant time) {
         return header.deadline().isBefore(cutoff(time));
     }
 
-    /** Returns the retention cutoff: at the given time, earlier outcomes are no longer in the event log. */
+    /**
+     * Returns the given time minus the retention period. Kafka no longer holds rejection or expiry events from before
+     * the returned time.
+     */
     public Instant cutoff(Instant time) {
         return time.minus(retention);
     }

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Checks that a proposal in the event log is exactly what its author sent. Others can alter the parts that the header
- * does not cover without changing the change id. Such a record never gets a response, because the response would also
- * apply to the genuine proposal.
+ * Checks that a proposal in Kafka is exactly what its author sent. Others can alter the parts that the signed header
+ * does not cover, and the change id stays the same. An altered record is never approved or refused, because that
+ * response would also apply to the genuine proposal.
  */
 record ProposalIntegrity(LocalMember self) {
     private record WrapSlot(OrganizationId reader, Wrap.Purpose purpose) {}
@@ -48,7 +48,9 @@ record ProposalIntegrity(LocalMember self) {
     }
 
     /**
-     * Checks the wraps for other sections. Only a handover may carry them, and they must be index keys for its parties.
+     * Checks the wraps for sections other than the change's own. Only a change that gives the card new parties may
+     * carry them. They must contain index keys (from which touch keys are derived) and be addressed to the new list of
+     * parties.
      */
     private boolean handoverWrapsValid(List<Wrap> wraps, Header header, Epoch epoch) {
         List<OrganizationId> parties = header.handover().map(Handover::parties).orElse(List.of());
@@ -59,9 +61,9 @@ record ProposalIntegrity(LocalMember self) {
     }
 
     /**
-     * Checks the wraps for the change's own section. A change that introduces keys must carry the same two keys for
-     * every reader, signed by its author. A reader can decrypt only its own wraps, so the check compares the key ids in
-     * the wraps.
+     * Checks the wraps for the change's own section. A change that introduces keys must carry the same section key and
+     * index key for every reader, signed by its author. This organization can decrypt only its own wraps, so the check
+     * compares the key ids that the wraps state.
      */
     private boolean sectionWrapsValid(List<Wrap> wraps, Header header, Epoch epoch) {
         if (!(epoch.version() > 1 ? header.createsKeys() : header.startsSection())) {

@@ -42,7 +42,7 @@ public record ReviewHandler(
     private static final long RETRY_MILLIS = 500;
     private static final Duration RESUME_INTERVAL = Duration.ofMillis(500);
 
-    /** Stores and reviews the proposals of a poll. Responses are stored before they are sent. */
+    /** Stores and reviews the proposals of one Kafka poll. Approvals and refusals are stored before they are sent. */
     public Future<Void> handle(RecordBatch poll) {
         return awaitEpochs(poll).compose(v -> reviewAll(poll)).compose(responses -> {
             List<Proposal> proposals = poll.events()
@@ -54,14 +54,14 @@ public record ReviewHandler(
         });
     }
 
-    /** Starts reviewing deferred proposals once the content that they wait for has arrived. */
+    /** Starts a periodic task that resumes the reviews that were postponed, once their missing content has arrived. */
     public void start(PeriodicTasks periodicTasks) {
         store.check(reviewer::deferUnanswered)
                 .onFailure(failure ->
                         PeriodicTasks.logFailure("list the proposals that await this organization's review", failure));
         periodicTasks.every(
                 RESUME_INTERVAL,
-                "review deferred proposals",
+                "resume the reviews that were waiting for missing content",
                 () -> reviewer.hasDeferred() ? resumeDeferred() : Future.succeededFuture());
     }
 
@@ -81,8 +81,8 @@ public record ReviewHandler(
     }
 
     /**
-     * Waits for epochs that an author saw before this organization did. A proposal that names a version that never
-     * arrives is waited for only while it is recent.
+     * Waits until this organization has entered every epoch that the polled proposals name. It waits only while those
+     * proposals are recent, because a proposal may name an epoch that never starts.
      */
     private Future<Void> awaitEpochs(RecordBatch poll) {
         return lastWithUnknownEpoch(poll).isEmpty()

@@ -13,8 +13,8 @@ import health.countersign.store.proposal.ReviewResponseTable;
 import health.countersign.store.proposal.StoredProposal.Summary;
 
 /**
- * Whether this organization has enough of a card to review a change. Review rules compare a change with the card, so
- * they find no fault, or a false one, if the entries to compare with have not arrived.
+ * Whether this organization has enough of a card to review a change. Review rules compare a change with the card's
+ * entries. If entries are missing, the rules may overlook a defect or report a false one.
  */
 enum ReviewReadiness {
     /** All content that the organization is entitled to read is available. */
@@ -50,9 +50,9 @@ enum ReviewReadiness {
     }
 
     /**
-     * Returns whether an undecided change has yet to be reviewed here. A change of the identity section that this
-     * organization refused or cannot decrypt is awaited until it is decided, because it can add a Patient or hand over
-     * the card.
+     * Returns whether a review must wait for {@code need}, an undecided change whose entries are not stored here.
+     * Normally the wait ends when this organization has responded to it. For the identity section, the wait lasts until
+     * the change is decided, because it can add a Patient or change the card's parties.
      */
     private static boolean isAwaited(LocalMember self, Session session, Summary need) {
         return !need.state().isFinal()

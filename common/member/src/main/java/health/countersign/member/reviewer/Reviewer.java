@@ -47,7 +47,10 @@ public final class Reviewer {
     private static final int LOGGED_FRAMES = 10;
     private static final Logger LOG = LoggerFactory.getLogger(Reviewer.class);
 
-    /** The remark on an approval that was given although part of the card's history did not arrive. */
+    /**
+     * The code of the remark that is attached to an approval if part of the card's history was missing during the
+     * review.
+     */
     public static final String HISTORY_INCOMPLETE = "history-incomplete";
 
     private final LocalMember self;
@@ -58,7 +61,11 @@ public final class Reviewer {
     private final DeferredReviews deferred;
     private final AtomicBoolean filesNeeded = new AtomicBoolean();
 
-    /** @param resources the cache of parsed entries that reviews share; only the store's writer uses it */
+    /**
+     * Creates the reviewer.
+     *
+     * @param resources the cache of parsed entries that reviews share; only the store's writer thread uses it
+     */
     public Reviewer(
             LocalMember self,
             RuleSet ruleSet,
@@ -95,9 +102,9 @@ public final class Reviewer {
     }
 
     /**
-     * Returns a response to an open proposal that is valid in the lane's current epoch. An earlier response is reused,
-     * and signed again if this organization has a new key. Without an earlier response, for example because it had no
-     * key, the proposal is reviewed now.
+     * Returns this organization's approval or refusal of an undecided proposal, signed with keys that are valid in the
+     * lane's current epoch. An earlier response is reused, and signed again if the key has changed. If there is none,
+     * for example because a key was missing, the proposal is reviewed now.
      */
     public Optional<ReviewResponse> currentResponse(Session session, ChangeId change) {
         StoredProposal stored = new ProposalTable(session).find(change).orElseThrow();
@@ -120,8 +127,9 @@ public final class Reviewer {
     }
 
     /**
-     * Refuses a proposal, unless it follows a pending handover. A new party has none of the card's earlier proposals,
-     * so it defers its review until its ledger node shows the handover.
+     * Refuses a proposal, unless it depends on a handover (a change of the card's parties) that is still pending here.
+     * In that case, defers the review until the ledger shows the handover, because a new party has none of the card's
+     * earlier proposals.
      */
     private Optional<ReviewResponse> refuse(
             Session session, Proposal proposal, HeaderReview review, List<Finding> findings) {
@@ -142,7 +150,10 @@ public final class Reviewer {
         return renewed;
     }
 
-    /** Returns the epoch context of the proposal's lane, or a later one if the author saw the next epoch first. */
+    /**
+     * Returns the epoch in which to validate a proposal: the current epoch of its lane, or a later one if the author
+     * saw that epoch first.
+     */
     private EpochContext epochContext(Session session, Header header) {
         EpochContext lane = self.epochContext(session, self.lane(header.card()));
         long version = Math.min(header.consortium().version(), self.epoch().version());
@@ -162,8 +173,9 @@ public final class Reviewer {
         if (new CommittedChangeTable(session).isCommitted(proposal.id())) {
             proposals.add(proposal, ProposalState.COMMITTED, content, Optional.of(appended), ciphertext);
             new EntryMaterializer(self, session).materialize(proposal);
-            // The change is already committed, which proves that its header is valid. A reader does not respond,
-            // because its rules would see a later state of the card.
+            // The change is already committed, which proves that its header is valid. Approve only the header, and only
+            // if this organization cannot read the content. Content rules would compare the change with a later state
+            // of the card.
             return !reader && !erased && retention.isRecent(self.lane(header.card()), header)
                     ? respond(session, proposal, Basis.HEADER, new ReviewVerdict(List.of(), List.of()))
                     : Optional.empty();
@@ -182,10 +194,7 @@ public final class Reviewer {
                 : respond(session, proposal, Basis.CONTENT, new ReviewVerdict(keys, List.of()));
     }
 
-    /**
-     * Returns whether a new proposal had already ended when it arrived from the event log. If so, marks it as ended in
-     * the store.
-     */
+    /** Returns whether a newly received proposal was already rejected or expired. If so, stores that state. */
     private boolean hasEnded(ProposalTable proposals, Proposal proposal) {
         Optional<Event> early = proposals.takeEarlyOutcome(proposal.id());
         if (early.isPresent()) {
@@ -199,7 +208,10 @@ public final class Reviewer {
         return outcomeLost;
     }
 
-    /** Reviews an open proposal that was waiting for the keys of its section, unless it already has a response. */
+    /**
+     * Reviews an undecided proposal that was waiting for the keys of its section, unless this organization has already
+     * responded to it.
+     */
     public Optional<ReviewResponse> resume(Session session, StoredProposal waiting) {
         return new ReviewResponseTable(session).own(waiting.change()).isPresent()
                 ? Optional.empty()
@@ -221,7 +233,8 @@ public final class Reviewer {
         }
         ReadResult.Opened opened = (ReadResult.Opened) result;
         if (!self.isAmong(proposal.header().parties())) {
-            return Optional.empty(); // a reader by consent imports the content once it is committed
+            // an organization that reads only by consent does not review; it imports the content after the commit
+            return Optional.empty();
         }
         proposals.setContentState(proposal.id(), ContentState.OPEN);
         return reviewContent(session, proposal, opened);
@@ -234,7 +247,9 @@ public final class Reviewer {
         }
         ReviewVerdict findings = applyRules(session, proposal, opened);
         if (readiness != ReviewReadiness.READY && !findings.approves()) {
-            return Optional.empty(); // The missing content may be the cause. Each retransmission is reviewed again.
+            // Do not refuse: the missing content may have caused the findings. The proposal is reviewed again each time
+            // it is resent.
+            return Optional.empty();
         }
         ReviewVerdict verdict = readiness == ReviewReadiness.READY ? findings : withIncompleteHistory(findings);
         if (verdict.approves()) {
@@ -269,7 +284,7 @@ public final class Reviewer {
         };
     }
 
-    /** Returns whether a response has begun to wait for a file since the previous call. */
+    /** Returns whether a review has begun to wait for an attachment file since the previous call. */
     public boolean pollFilesNeeded() {
         return filesNeeded.getAndSet(false);
     }
@@ -281,7 +296,10 @@ public final class Reviewer {
         return Optional.empty();
     }
 
-    /** Defers every pending proposal that has no answer yet. Call it at startup, because deferrals are not stored. */
+    /**
+     * Queues every pending proposal that this organization has not responded to for a later review. Call this at
+     * startup, because the queue is held only in memory.
+     */
     public void deferUnanswered(Session session) {
         ProposalTable proposals = new ProposalTable(session);
         proposals.undecided().stream()
@@ -329,7 +347,8 @@ public final class Reviewer {
     /** Logs where the review failed. The failure's message is omitted, because it may quote the content. */
     private static ReviewVerdict refuseAfterFailure(Proposal proposal, String rule, Throwable failure) {
         if (failure instanceof StoreException storeFailure) {
-            throw storeFailure; // The change is not at fault, and the review is retried.
+            // A database failure is not the change's fault, so do not refuse the change. The review is retried.
+            throw storeFailure;
         }
         LOG.atError()
                 .addKeyValue("change", proposal.id())
@@ -380,8 +399,8 @@ public final class Reviewer {
     }
 
     /**
-     * Returns whether this organization reviews the change. Every party except the author responds; the policy
-     * determines whose responses decide.
+     * Returns whether this organization reviews the change. Every party except the author responds; the section's
+     * approval policy determines whose responses count.
      */
     private boolean isReviewer(Header header) {
         return self.epoch().mayRespond(header, self.id());

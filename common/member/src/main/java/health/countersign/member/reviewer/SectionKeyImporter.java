@@ -52,8 +52,8 @@ record SectionKeyImporter(LocalMember self, Session session) {
     }
 
     /**
-     * Returns whether the index key is unchanged. With a different index key, a change would not conflict with the
-     * versions that it replaces.
+     * Returns whether the change keeps the section's index key, from which touch keys are derived. A different index
+     * key would yield different touch keys, so conflicts with earlier changes would go undetected.
      */
     private boolean keepsIndex(Header header, SectionKeys received) {
         return followsOpenErasure(header)
@@ -64,7 +64,10 @@ record SectionKeyImporter(LocalMember self, Session session) {
                         .orElse(true);
     }
 
-    /** Returns whether the author has seen an erasure on the ledger that is still undecided in the local store. */
+    /**
+     * Returns whether the change depends on an erasure of its section that this organization still sees as undecided.
+     * The author has already seen that erasure on the ledger.
+     */
     private boolean followsOpenErasure(Header header) {
         return header.requires().stream()
                 .flatMap(need -> new ProposalTable(session).find(need).stream())
@@ -73,8 +76,8 @@ record SectionKeyImporter(LocalMember self, Session session) {
     }
 
     /**
-     * Stores the index keys of other sections that a handover carries. This organization needs them to write to those
-     * sections.
+     * Stores the index keys (from which touch keys are derived) that a change delivers to a card's new parties. This
+     * organization needs them to write to the card's other sections.
      */
     void importIndexKeys(ProposalSubmitted submitted) {
         Proposal proposal = submitted.proposal();

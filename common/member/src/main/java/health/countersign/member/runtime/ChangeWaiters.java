@@ -22,7 +22,11 @@ public final class ChangeWaiters {
     private Consumer<ChangeId> decidedListener = change -> {};
     private boolean stopped;
 
-    /** @param outages supplies a message for each component that is currently unavailable */
+    /**
+     * Creates an instance.
+     *
+     * @param outages supplies a message for each component that is currently unavailable
+     */
     public ChangeWaiters(Vertx vertx, Supplier<Future<List<String>>> outages) {
         this.vertx = vertx;
         this.outages = outages;

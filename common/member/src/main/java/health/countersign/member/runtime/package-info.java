@@ -1,2 +1,5 @@
-/** The execution of an organization's work: store access off the event loop, periodic tasks and waiting requests. */
+/**
+ * Runtime infrastructure of an organization's service: database access off the event loop, periodic tasks, and requests
+ * that wait for updates.
+ */
 package health.countersign.member.runtime;

@@ -29,12 +29,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * In-memory overlay of the transactions that this process has applied to a lane since it last read the lane's head from
- * the store. A session may therefore show any state since that read, not only the latest. If it shows an unknown state,
- * another replica wrote it, and the lane is reloaded.
+ * Caches the state of one lane. It consists of a state loaded from the store and an in-memory overlay of the
+ * transactions that this process has applied since. A database snapshot may show any of these states, not only the
+ * latest. If it shows an unknown state, another replica wrote it, and the cache is reloaded.
  */
 final class AppliedLane {
-    /** Beyond this many changes, the overlay is dropped as soon as the store shows them all. */
+    /** The number of changes above which the in-memory overlay is dropped, as soon as the store contains them all. */
     private static final int MAX_CHANGES = 2_000;
 
     private static final int CACHE_SIZE = 10_000;
@@ -46,7 +46,10 @@ final class AppliedLane {
     record Step(String from, String to, Collection<Proposal> validChanges, long version) {}
 
     private final int lane;
-    /** A concurrent queue, because event loops add steps and must not block while a validation holds the lock. */
+    /**
+     * The lane advances that have not been applied to the cache yet. The queue is concurrent, because event loops add
+     * to it and must not block while a validation holds the lock.
+     */
     private final Queue<Step> steps = new ConcurrentLinkedQueue<>();
 
     private final Set<String> heads = new HashSet<>();
@@ -85,12 +88,15 @@ final class AppliedLane {
         return storedState.withSession(session, () -> action.apply(applied));
     }
 
-    /** Records that a draft is valid for the current state of the lane. */
+    /** Records that a draft (an unsigned ledger transaction) is valid for the current state of the lane. */
     synchronized void markValid(UnsignedTransaction draft) {
         validDraft = Optional.of(draft);
     }
 
-    /** Returns the batch of a transaction if it was already validated against the current state of the lane. */
+    /**
+     * Returns the batch of changes in a ledger transaction, if the same transaction was already validated unsigned
+     * against the lane's current state.
+     */
     synchronized Optional<Batch> validatedBatch(Transaction tx) {
         return validDraft
                 .filter(draft ->
@@ -98,12 +104,15 @@ final class AppliedLane {
                 .map(UnsignedTransaction::batch);
     }
 
-    /** Records that the lane has advanced. The step must already be durable. */
+    /** Records that the lane has advanced by one transaction. The transaction must already be stored durably. */
     void advance(Step step) {
         steps.add(step);
     }
 
-    /** Applies a step, unless the state that was reloaded from the store already includes it. */
+    /**
+     * Applies one ledger transaction to the cached lane state, unless the state that was reloaded from the store
+     * already includes it.
+     */
     private void apply(Step step) {
         if (isLoaded() && applied.head().equals(step.from())) {
             heads.add(step.to());
@@ -114,7 +123,10 @@ final class AppliedLane {
         }
     }
 
-    /** Caches reads from the store. Later changes are applied in the overlay on top of it. */
+    /**
+     * The lane's state as loaded from the store, with cached lookups. Later changes are applied to a separate in-memory
+     * overlay.
+     */
     private static final class StoredState implements LaneState {
         private record Key(CardId card, TouchKey touch) {}
 

@@ -15,8 +15,8 @@ import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /**
- * The state of all lanes as this organization has applied them. It is used to validate both batch drafts and
- * transactions from the ledger.
+ * Provides the state of each lane as this organization has applied it. The state is used to validate both unsigned
+ * batches and transactions from the ledger.
  */
 public final class AppliedLanes {
     private final StoreExecutor store;
@@ -45,13 +45,17 @@ public final class AppliedLanes {
         return store.read(session -> lanes.get(lane).withState(session, true, state -> action.apply(session, state)));
     }
 
-    /** Records that a draft is valid for the lane state against which it is being validated. */
+    /**
+     * Records that a draft (an unsigned ledger transaction) is valid for its lane's current state. Call this within
+     * {@link #withState} or {@link #withLatestState}.
+     */
     void markValid(UnsignedTransaction draft) {
         lanes.get(draft.batch().lane()).markValid(draft);
     }
 
     /**
-     * Returns the batch of a transaction under validation if its draft was already validated against the same state.
+     * Returns the batch of changes in a ledger transaction, if the same transaction was already validated unsigned
+     * against the lane's current state.
      */
     public Optional<Batch> validatedBatch(int lane, Transaction tx) {
         return lanes.get(lane).validatedBatch(tx);

@@ -35,7 +35,10 @@ import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Seals the batch drafts that validly extend a lane as this organization knows it, and objects to the others. */
+/**
+ * Validates the batch drafts (unsigned ledger transactions) that the validator publishes. Seals a draft that validly
+ * extends its lane, and otherwise publishes a signed objection.
+ */
 public final class SealHandler {
     private static final Logger LOG = LoggerFactory.getLogger(SealHandler.class);
 
@@ -53,7 +56,10 @@ public final class SealHandler {
         this.log = log;
     }
 
-    /** Validates the drafts of a poll. A draft that arrives too early is stored until the lane reaches it. */
+    /**
+     * Validates the drafts (unsigned ledger transactions) of one Kafka poll. A draft that arrives too early is stored
+     * until the preceding transactions have been applied.
+     */
     public Future<Void> handle(RecordBatch poll) {
         Future<Void> done = Future.succeededFuture();
         for (Event event : poll.events().toList()) {
@@ -71,7 +77,10 @@ public final class SealHandler {
         return done;
     }
 
-    /** Returns whether this organization was a sealer in any version. If not, it can ignore the drafts of all lanes. */
+    /**
+     * Returns whether this organization was a batch signer in any version of the consortium document. If not, it can
+     * ignore all unsigned batches.
+     */
     private boolean wasEverSealer() {
         return LongStream.rangeClosed(1, self.epoch().version())
                 .anyMatch(version -> self.epochs().at(version).transactions().isSealer(self.id()));
@@ -83,7 +92,10 @@ public final class SealHandler {
         epochDrafts.remove(lane);
     }
 
-    /** Returns the valid epoch draft that would extend a lane, if this replica has seen one. */
+    /**
+     * Returns the unsigned ledger transaction that would start a new epoch in the lane, if this replica has seen a
+     * valid one.
+     */
     public Optional<BatchDrafted> epochDraft(int lane) {
         return Optional.ofNullable(epochDrafts.get(lane));
     }
@@ -93,7 +105,9 @@ public final class SealHandler {
         return ledgerLatency.averageNanos();
     }
 
-    /** Validates the deferred drafts that have become due because the lane advanced. */
+    /**
+     * Validates the stored drafts (unsigned ledger transactions) that arrived too early and are now next in the lane.
+     */
     public Future<Void> onLaneAdvanced(int lane) {
         return store.read(session -> {
                     long next = new LaneHeadTable(session).state(lane).seq() + 1;
@@ -121,8 +135,9 @@ public final class SealHandler {
     }
 
     /**
-     * Returns the seal or the objection for a draft. Returns empty if the draft is not next, or this organization
-     * cannot seal it.
+     * Returns this organization's seal for a valid draft (an unsigned ledger transaction), or its signed objection to
+     * an invalid one. Returns empty if the draft is not the lane's next transaction, or this organization cannot seal
+     * it.
      */
     private Optional<Event> respond(Session session, BatchDrafted drafted, LaneState state) {
         if (drafted.batch().seq() != state.seq() + 1) {
@@ -141,7 +156,7 @@ public final class SealHandler {
         if (amendment.isPresent()
                 && state.lane() > 0
                 && self.epochs().amendmentAfter(state.version()).isEmpty()) {
-            return Optional.empty(); // lane 0 has not applied a decision on the amendment here yet
+            return Optional.empty(); // wait: this organization has not yet seen lane 0 adopt a new consortium version
         }
         List<Violation> violations = violations(drafted, draft, epochContext, state);
         if (!violations.isEmpty()) {
@@ -175,7 +190,7 @@ public final class SealHandler {
                 .addKeyValue("lane", position.lane())
                 .addKeyValue("seq", position.seq())
                 .addKeyValue("condition", violations.get(0).condition().wire())
-                .log("objected to an invalid batch");
+                .log("did not seal an invalid batch; publishing a signed objection instead");
         byte[] bytes = Objection.signedBytes(position, self.id(), violations);
         return new BatchObjected(new Objection(position, self.id(), violations, self.sign(keys, bytes)));
     }

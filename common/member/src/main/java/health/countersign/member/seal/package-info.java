@@ -1,2 +1,5 @@
-/** Seals batches: verifies each draft against the organization's own read model of the lane, and signs it. */
+/**
+ * Seals batches: verifies each unsigned ledger transaction against the organization's own copy of the lane, and signs
+ * it.
+ */
 package health.countersign.member.seal;

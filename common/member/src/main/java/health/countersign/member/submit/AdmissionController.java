@@ -12,42 +12,55 @@ import java.util.function.LongSupplier;
 
 /**
  * Admission control for submissions. When changes arrive faster than they are decided, it rejects new ones before they
- * are signed, which keeps latency low for the others. Confined to one event loop.
+ * are signed, which keeps latency low for the admitted ones. Confined to one event loop.
  *
- * <p>Throughput is estimated from the decisions of the last few seconds. If there are too few of them, admission stops
- * once the oldest change has waited too long. If that change keeps waiting, other members are unavailable and changes
- * may wait for days, so the limit is lifted. The latency of changes must never raise the limit, or a long queue would
- * sustain itself.
+ * <p>Throughput is estimated from the decisions of the last few seconds. If there are too few decisions, admission
+ * stops once the oldest change has waited too long. If that change keeps waiting, the cause is unavailable members and
+ * not overload. Changes may then wait for days, so admission resumes. The latency of changes must never raise the
+ * limit, or a long queue would sustain itself.
  */
 final class AdmissionController {
-    /** This many undecided changes per section are always admitted. */
+    /** The number of undecided changes per section up to which new changes are always admitted. */
     static final int MIN_CAPACITY = 16;
 
-    /** This many undecided changes are admitted while decisions are fast, because such a burst clears quickly. */
+    /**
+     * The number of undecided changes up to which new changes are admitted while decisions are fast. Such a burst
+     * clears quickly.
+     */
     static final int BURST_CAPACITY = 64;
 
     /** The minimum number of recent decisions for a throughput estimate. */
     private static final int MIN_SAMPLES = 20;
 
     private static final long WINDOW = Duration.ofSeconds(10).toNanos();
-    /** A change that is open for this long is waiting for other members, not in the queue. */
+    /**
+     * The age in nanoseconds after which an undecided change no longer counts as load. It is then assumed to be waiting
+     * for unavailable members.
+     */
     private static final long STUCK = Duration.ofSeconds(60).toNanos();
 
     private static final long MAX_WAIT = Duration.ofMillis(1_500).toNanos();
     private static final long QUICK = Duration.ofSeconds(1).toNanos();
     /**
-     * The number of batch latencies that a change may wait. A ledger that takes seconds per batch needs enough changes
-     * for several batches.
+     * How long a change may wait, as a multiple of the ledger's latency per batch. A ledger that takes seconds per
+     * batch needs enough queued changes to fill several batches.
      */
     private static final int BATCHES = 3;
-    /** Callers that can wait use only half of the capacity, and leave the rest to callers that cannot. */
+    /**
+     * The factor by which the load is multiplied for callers that can wait. They thus use only half of the capacity,
+     * and leave the rest to callers that cannot wait.
+     */
     private static final int LOW_PRIORITY_WEIGHT = 2;
 
     private final LongSupplier nanoTime;
     private final LongSupplier ledgerNanos;
     private final Map<Section, SectionLoad> loads = new EnumMap<>(Section.class);
 
-    /** @param ledgerNanos supplies the ledger's recent latency per batch, in nanoseconds */
+    /**
+     * Creates the controller.
+     *
+     * @param ledgerNanos supplies the ledger's recent latency per batch, in nanoseconds
+     */
     AdmissionController(LongSupplier nanoTime, LongSupplier ledgerNanos) {
         this.nanoTime = nanoTime;
         this.ledgerNanos = ledgerNanos;

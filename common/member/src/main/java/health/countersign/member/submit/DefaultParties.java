@@ -16,15 +16,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses the parties of a card whose author names none: either all members, or those that write, treat, bill and pay.
+ * Chooses the parties of a new card whose author names none. They are either all consortium members, or the author, the
+ * members that the Patient references, and the members configured to share the author's cards.
  */
 final class DefaultParties {
 
     private DefaultParties() {}
 
     /**
-     * Returns the default parties. A member that the Patient references replaces a partner with the same roles, unless
-     * that partner approves the card.
+     * Returns the default parties of a new card: the author, the members that the Patient references, and the author's
+     * partners (members configured to share its cards). A partner is omitted if a referenced member has the same roles,
+     * unless the partner may write the identity section. If no partners are configured at all, all members are parties.
      */
     static Parties of(Epoch epoch, OrganizationId author, List<JsonNode> resources) {
         ConsortiumDocument document = epoch.document();

@@ -44,7 +44,10 @@ import java.util.stream.IntStream;
 /** Resolves the dependencies of a submission: the versions that it touches, and the changes that it requires. */
 record Dependencies(LocalMember self, Session session, StoredCard card, Submission submission) {
 
-    /** Returns the facts derived from the entries, together with those that the caller names. */
+    /**
+     * Returns the submission's facts: one-time business events, such as paying a claim. Some are derived from the
+     * entries, and the caller may name others.
+     */
     SortedSet<String> facts() {
         SortedSet<String> facts = new TreeSet<>(submission.facts());
         submission.resources().forEach(resource -> facts.addAll(UniquenessKeys.of(resource, this::typeOf)));
@@ -70,9 +73,9 @@ record Dependencies(LocalMember self, Session session, StoredCard card, Submissi
     }
 
     /**
-     * Returns the changes that the submission requires: those that the caller names, cites or references. Named and
-     * cited changes are required even if they are committed locally, because a reviewer's ledger node may lag behind.
-     * Reviewers find referenced changes in the event log.
+     * Returns the changes that must be committed before the submission. Changes that the caller names, or whose entries
+     * it proves with a citation, are always included: a reviewer's ledger node may lag behind. Changes that wrote a
+     * referenced entry are included only while uncommitted, because reviewers find them in Kafka.
      *
      * @param complete whether every reference into a readable section must resolve
      * @throws DependencyPendingException if such a reference does not resolve
@@ -96,7 +99,7 @@ record Dependencies(LocalMember self, Session session, StoredCard card, Submissi
     }
 
     /**
-     * Returns the readers by consent, in ascending order.
+     * Returns the non-parties that may read the change by the patient's consent, in ascending order.
      *
      * @param requires receives the changes that wrote their Consents
      */
@@ -129,7 +132,7 @@ record Dependencies(LocalMember self, Session session, StoredCard card, Submissi
 
     /**
      * Returns whether a reference must resolve, because its target would be in a section that this organization reads.
-     * Directory entries are exempt.
+     * Entries of the identity section other than Patients, such as Practitioners, are exempt.
      */
     private boolean mustResolve(FhirReference reference) {
         if (reference.type().isEmpty()) {
@@ -144,7 +147,10 @@ record Dependencies(LocalMember self, Session session, StoredCard card, Submissi
         return !directory && self.reads(section);
     }
 
-    /** Rejects a submission that names base versions of entries or facts that it does not touch. */
+    /**
+     * Rejects a submission whose {@code bases} (the versions that the author saw) name anything that the change does
+     * not touch.
+     */
     void requireBasesTouched(Set<String> facts) {
         Set<String> touched = new HashSet<>(facts);
         submission.entries().forEach(entry -> touched.add(entry.name()));
@@ -153,13 +159,14 @@ record Dependencies(LocalMember self, Session session, StoredCard card, Submissi
                     422,
                     "base-untouched",
                     "'bases' lists an entry outside the change",
-                    "'bases' may list only entries and facts that the change touches.");
+                    "'bases' (the versions that the change replaces) lists an item that the change does" + " not modify. Remove that item from 'bases'.");
         }
     }
 
     /**
-     * Returns the touches under the section's keys. Each is based on the version that the caller names. Otherwise it is
-     * based on the latest version, which for an entry must be the author's own.
+     * Returns the change's touches, each with its base: the version that the change replaces. The base is the version
+     * that the caller names, or else the latest version. If the caller names none for an entry, its latest version must
+     * be this organization's own.
      */
     List<Touch> touches(SectionKeys keys, Set<String> facts, List<Touch> structural) {
         requireSeen(keys);
@@ -210,7 +217,10 @@ record Dependencies(LocalMember self, Session session, StoredCard card, Submissi
                 .map(change -> new Version(index, name, change, authorOf(change)));
     }
 
-    /** Returns the author of a change. If the event log was lost, only the ledger may still have it. */
+    /**
+     * Returns the author of a change. Falls back to the committed changes, because the proposal may be unknown if
+     * Kafka's data was lost.
+     */
     private OrganizationId authorOf(ChangeId change) {
         return new ProposalTable(session)
                 .summary(change)

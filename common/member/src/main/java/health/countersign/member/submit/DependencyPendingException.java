@@ -12,7 +12,9 @@ final class DependencyPendingException extends RuntimeException {
         this.problem = problem;
     }
 
-    /** Returns the problem to report if the dependency never appears, or empty if the change can proceed without it. */
+    /**
+     * Returns the HTTP error to report if the dependency never appears, or empty if the change can proceed without it.
+     */
     Optional<Problem> problem() {
         return problem;
     }

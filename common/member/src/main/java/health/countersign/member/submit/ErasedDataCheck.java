@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Refuses submissions that would restore an erased patient or entry. Every write of a caller passes this check. */
+/**
+ * Rejects submissions that would restore an erased patient or entry. It is applied to every write request from a
+ * client.
+ */
 public record ErasedDataCheck(Session session) {
     private static final String PATIENT = "Patient";
     private static final String HOW_TO_DECLARE = " declare a new registration: add the query parameter"
@@ -48,8 +51,8 @@ public record ErasedDataCheck(Session session) {
     }
 
     /**
-     * Returns whether a Patient was erased. If the person has a card again, other senders may add their own Patients to
-     * it, but not the erased ones.
+     * Returns whether a Patient belongs to a card that was erased as a whole. If the patient has since registered
+     * again, new Patient resources are accepted on the new card, but the erased resources are not.
      */
     private static boolean isErasedPatient(JsonNode patient, Set<CardId> related, Tombstones tombstones) {
         return Stream.concat(
@@ -58,7 +61,7 @@ public record ErasedDataCheck(Session session) {
                 .anyMatch(tombstones::isWholeCard);
     }
 
-    /** Returns the cards of the same person from which something was erased. */
+    /** Returns the cards of the given card's patient from which any data was erased. */
     private Set<CardId> relatedErasures(CardId card, Tombstones tombstones) {
         Set<CardId> related = new HashSet<>();
         for (CardId linked : new JoinedCards(session).of(card)) {
@@ -71,8 +74,8 @@ public record ErasedDataCheck(Session session) {
     }
 
     /**
-     * Returns the committed Patients of a card, or else the proposed ones. A Bundle writes to a new card before the
-     * change that opens the card is committed.
+     * Returns the committed Patients of a card, or else the proposed ones. The fallback is needed because a Bundle
+     * writes to a new card before the change that creates the card is committed.
      */
     private Stream<JsonNode> patients(CardId card) {
         EntryTable entries = new EntryTable(session);

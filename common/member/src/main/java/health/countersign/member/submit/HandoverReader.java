@@ -19,8 +19,9 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Parses the request body of a handover: {@code {parties, history, reason?}}. The content of the change is one {@code
- * Organization} for the author, so that the card records who handed it over.
+ * Parses the request body of a handover (a change of a card's parties): {@code {parties, history, reason?}}. The
+ * resulting change contains one {@code Organization} entry for the author, so that the card records who changed its
+ * parties.
  */
 public final class HandoverReader {
     private static final Duration DEADLINE = Duration.ofDays(1);
@@ -28,9 +29,9 @@ public final class HandoverReader {
     private HandoverReader() {}
 
     /**
-     * Returns the submission that hands the card over to the parties in the body.
+     * Returns the submission that makes the organizations in the request body the card's new parties.
      *
-     * @throws MalformedException if the body is not a valid handover
+     * @throws MalformedException if the body is invalid
      */
     public static Submission read(LocalMember self, CardId card, byte[] body) {
         StrictObjectReader fields = StrictObjectReader.of(SubmissionReader.read(body));

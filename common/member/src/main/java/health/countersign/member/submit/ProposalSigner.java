@@ -90,7 +90,10 @@ public record ProposalSigner(
         }
     }
 
-    /** A content with its commitment. Each header of a group lists the commitments of the whole group. */
+    /**
+     * A change that is not signed yet, with its content and content hash (commitment). Changes that commit together
+     * each list all of these hashes in their headers.
+     */
     private record Draft(Submission submission, Content content, Digest commitment) {}
 
     private Draft draft(Session session, Submission submission) {
@@ -166,8 +169,8 @@ public record ProposalSigner(
     }
 
     /**
-     * Returns this organization's signing keys in an epoch. Throws a problem for the caller if it is not a member or
-     * lacks the keys.
+     * Returns this organization's signing keys in an epoch. Throws a {@code ProblemException} if the organization is
+     * not a member in that epoch or does not have the keys.
      */
     public static OrganizationKeys keys(LocalMember self, Epoch epoch) {
         if (epoch.document().organization(self.id()).isEmpty()) {
@@ -180,8 +183,8 @@ public record ProposalSigner(
     }
 
     /**
-     * Computes the deadline from the later of the two clocks. It is capped relative to the local clock, so that
-     * reviewers do not refuse it as too far ahead.
+     * Returns a change's deadline: {@code reviewTime} after the local time or Kafka's time, whichever is later. It is
+     * capped relative to the local time, so that reviewers do not refuse it as too far ahead.
      */
     private Instant deadline(Duration reviewTime) {
         Instant localTime = clock.instant();
@@ -225,7 +228,10 @@ public record ProposalSigner(
         return outboxRecord;
     }
 
-    /** Returns the change that gave the card its parties. A handover is used only once it is committed. */
+    /**
+     * Returns the change that gave the card its current parties: the latest committed one, or else the undecided change
+     * that creates the card.
+     */
     private static Optional<ChangeId> opening(Session session, CardId card) {
         TouchKey key = TouchKey.structural(card, TouchKey.CARD);
         VersionTable touches = new VersionTable(session);

@@ -22,11 +22,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Finds the base versions for resubmitting a proposal: its original bases, or their replacements. There are none if
- * another change has since modified anything that the proposal touches.
+ * Finds the base versions (the versions that a change replaces) for resubmitting a proposal. These are its original
+ * bases, or the resubmissions of those. It finds none if another change has since modified anything that the proposal
+ * touches.
  */
 record RebaseResolver(Session session, Header header) {
-    /** Returns the new base of each name that the proposal touches, or empty if another change has overtaken it. */
+    /**
+     * Returns the version that the resubmission must build on, for each name that the proposal touches. Returns empty
+     * if another change has since modified any of them.
+     */
     Optional<Map<String, Optional<ChangeId>>> of(ReadResult.Opened opened) {
         Map<String, Optional<ChangeId>> newBases = new HashMap<>();
         Map<TouchKey, Optional<ChangeId>> bases =
@@ -64,7 +68,7 @@ record RebaseResolver(Session session, Header header) {
                         .isPresent();
     }
 
-    /** Returns the base proposal, or its latest replacement. */
+    /** Returns the proposal with the given id or, if it was resubmitted, its latest resubmission. */
     private Optional<StoredProposal> successor(ChangeId base) {
         ProposalTable proposals = new ProposalTable(session);
         Optional<StoredProposal> last = proposals.find(base);
@@ -75,8 +79,8 @@ record RebaseResolver(Session session, Header header) {
     }
 
     /**
-     * Returns whether a failed base left the version before it in place. A later version is accepted only if the same
-     * author resubmitted the same content.
+     * Returns whether no newer version has been written since {@code failed}, a rejected or expired proposal. A
+     * resubmission of the same content by the same author does not count as a newer version.
      */
     private boolean isNotSuperseded(StoredProposal failed, Optional<ChangeId> latest) {
         return latest.flatMap(new ProposalTable(session)::find)

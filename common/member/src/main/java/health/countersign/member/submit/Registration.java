@@ -4,7 +4,10 @@ package health.countersign.member.submit;
 public enum Registration {
     /** The default: erased patients and entries are refused. */
     EXISTING,
-    /** The data is collected anew, so it is accepted even if the same data was erased. */
+    /**
+     * The caller declares a new registration: the data was collected again, so it is accepted even if the same data was
+     * erased.
+     */
     NEW;
 
     /**

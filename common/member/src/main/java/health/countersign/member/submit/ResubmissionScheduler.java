@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Periodically resubmits proposals that ended without a decision and could not be resubmitted immediately. This happens
- * if other members had to resubmit a requirement first, if the service was down when they ended, or if they were
- * resubmitted before. The backoff doubles with each attempt. If there are several replicas, the first one resubmits.
+ * Periodically resubmits proposals that failed without being refused and could not be resubmitted immediately. A
+ * proposal may have had to wait for another member's resubmission, the service may have been down, or it may be a
+ * repeated failure. The backoff doubles with each attempt. If there are several replicas, the first one resubmits.
  */
 public final class ResubmissionScheduler {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
@@ -24,8 +24,8 @@ public final class ResubmissionScheduler {
     private final Resubmitter resubmitter;
     private final Submitter submitter;
     /**
-     * When each proposal was first seen here, by {@link System#nanoTime}, because a wrong wall clock may be the reason
-     * that it ended.
+     * When this scheduler first saw each failed proposal. It uses {@link System#nanoTime}, because a wrong wall clock
+     * may be the reason that the proposal expired.
      */
     private Map<ChangeId, Long> firstSeen = Map.of();
 

@@ -33,14 +33,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Resubmits the content of this organization's proposals that ended although nobody opposed them. That is the case if
- * the proposal or one of its requirements expired, or if it lost a race to give a section its first keys. It is also
- * the case if an epoch, a handover or the end of a consent came first. A group is resubmitted as a whole.
+ * Resubmits the content of this organization's proposals that failed although nobody opposed them. A proposal qualifies
+ * if it, or a change that it requires, expired. It also qualifies if a competing event was committed first: the
+ * section's first keys, a new epoch, a change of the card's parties, or the end of a consent. Changes that must commit
+ * together are resubmitted together.
  */
 public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource clock) {
     /**
-     * Returns the replacements for a proposal that just ended, if its requirements are available or not needed. A
-     * proposal that expires repeatedly is left for later, because the cause, such as a wrong clock, may persist.
+     * Resubmits a proposal that has just failed, and returns the new proposals. Returns none if a change that it
+     * requires is not available. A proposal that expires repeatedly is left to {@link #resubmitLater}, because the
+     * cause, such as a wrong clock, may persist.
      */
     public List<OutboxRecord> resubmit(Session session, ChangeId change) {
         return findFailed(session, change)
@@ -68,9 +70,9 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     }
 
     /**
-     * A proposal that has ended, or a whole group of them.
+     * A rejected or expired proposal, with any others that had to be committed together with it.
      *
-     * @param cause the proposal whose failure ended the others
+     * @param cause the proposal whose failure made the others fail
      */
     private record FailedProposals(List<StoredProposal> all, StoredProposal cause) {
 
@@ -80,8 +82,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     }
 
     /**
-     * Returns the failed proposal with its group, if it can be resubmitted. A response from the author itself is a
-     * withdrawal, which rules that out.
+     * Returns the failed proposal and those that must commit together with it, if they can be resubmitted. They cannot
+     * if this organization withdrew one, which it does by refusing its own proposal.
      */
     private Optional<FailedProposals> findFailed(Session session, ChangeId change) {
         ProposalGroups groups = new ProposalGroups(session);
@@ -119,8 +121,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     }
 
     /**
-     * Returns whether an epoch or a handover overtook an unopposed proposal. A proposal that was refused, or lost
-     * against another change, stays ended regardless of later events.
+     * Returns whether a proposal was rejected only because a new epoch or a change of the card's parties came first.
+     * Returns false if it was refused or lost a conflict with another change, whatever happened later.
      */
     private boolean isOvertaken(Session session, StoredProposal stored) {
         Header header = stored.header();
@@ -170,7 +172,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
             return Optional.empty();
         }
         Optional<Map<String, Optional<ChangeId>>> bases = new RebaseResolver(session, header).of(opened);
-        // A competing handover that came first has already determined the card's parties.
+        // Give up if another change has modified the same data. Also give up a change of the card's parties if a
+        // competing one was committed first.
         if (bases.isEmpty() || (header.handover().isPresent() && HandoverApplier.hasOutdatedParties(session, header))) {
             new ResubmissionTable(session).remove(last);
             return Optional.empty();
@@ -221,13 +224,15 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         return requires;
     }
 
-    /** Signs a group atomically: nothing is stored unless all of its changes can be signed. */
+    /**
+     * Signs the resubmissions of changes that must commit together. Nothing is stored unless all of them can be signed.
+     */
     private List<OutboxRecord> sign(Session session, FailedProposals failed, List<Submission> group) {
         try {
             return session.inSavepoint(() -> signer.sign(session, group, true));
         } catch (DependencyPendingException pending) {
-            // Either a requirement ended and reports why, and the resubmission is retried if it is still due, or the
-            // dependency never existed.
+            // If a required change failed, sign nothing; the resubmission is retried later if it is still due. If a
+            // reference never resolved in the first place, sign without resolving it.
             boolean neverExisted = pending.problem().isEmpty()
                     && group.get(0).requires().size()
                             == failed.all().get(0).header().requires().size();

@@ -27,13 +27,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Resends, byte for byte, the undecided messages that this organization signed. The event log may have lost an
- * acknowledged record, or a consumer may have lost its state.
+ * Resends, byte for byte, the messages that this organization signed for undecided changes and batches. Kafka may have
+ * lost an acknowledged record, or a consumer may have lost its state.
  *
- * <p>At startup and after log truncation, it resends everything at once, including recently ended proposals. A member
- * that has not read a committed proposal yet needs it to get the content, and a rejected or expired proposal makes the
- * validator publish its outcome again. At other times, each message follows its own backoff, and only the replica that
- * owns the lane resends it.
+ * <p>At startup and after log truncation, it resends everything at once, including recently decided proposals. A
+ * committed proposal delivers its content to members that have not read it yet. A rejected or expired proposal makes
+ * the validator publish its outcome again. At other times, each message follows its own backoff, and only the replica
+ * that owns the lane resends it.
  */
 public final class Retransmitter {
     private static final long POLL_MILLIS = 5_000;
@@ -75,7 +75,7 @@ public final class Retransmitter {
         vertx.cancelTimer(timer);
     }
 
-    /** Resends all messages of a lane after the event log has lost the end of that lane. */
+    /** Resends all messages of a lane after Kafka has lost the latest records of the lane's partition. */
     public void onTruncated(int lane) {
         truncatedLanes.add(lane);
         poll();
@@ -98,8 +98,8 @@ public final class Retransmitter {
     }
 
     /**
-     * Drops the proposals that failed in an earlier event log. The validator of a recreated log does not know their
-     * outcome, and would decide them again.
+     * Removes from the outbox the proposals that were rejected or expired before the Kafka topic was recreated. If they
+     * were resent, the validator would not know their outcome and would decide them again.
      */
     private Future<Void> dropWhatFailedInAnotherLog(Set<Integer> resendLanes) {
         if (resendLanes.isEmpty()) {
@@ -166,8 +166,8 @@ public final class Retransmitter {
     }
 
     /**
-     * Removes settled messages that are past retention. It does nothing while brokers are unavailable, because any data
-     * loss is still unknown.
+     * Removes the messages of decided changes from the outbox once they have been retained long enough. Does nothing
+     * while Kafka is unavailable, because it is not yet known whether Kafka lost records.
      */
     private Future<Void> removeSettled(List<SignedMessage> messages) {
         List<SignedMessage> settled =

@@ -9,13 +9,17 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Normalizes a resource that a client read from a card and sends back. A card returns a large attachment with both
- * {@code data} and the file reference in {@code _data}, but only one of them may be signed.
+ * Normalizes the attachments of a resource that a client has read and now sends back. The API returns a large
+ * attachment twice: inline in {@code data}, and as a file reference in {@code _data}. Only one of the two may be
+ * signed.
  */
 final class ReturnedAttachments {
     private ReturnedAttachments() {}
 
-    /** Returns edits that remove each unchanged {@code data}, and each file reference whose data was replaced. */
+    /**
+     * Returns edits that leave only one form of each attachment. If the client left {@code data} unchanged, {@code
+     * data} is removed. If the client replaced it, the outdated file reference is removed.
+     */
     static JsonEdits edits(JsonNode resource) {
         JsonEdits edits = new JsonEdits();
         if (resource.findValue("_data") != null) {

@@ -34,10 +34,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Resolves the keys under which a change is encrypted. The first change after a section's readers or their keys have
- * changed rotates the section key. A former member or a key thief thus cannot read later changes, and a new reader
- * cannot read earlier ones. The key is also rotated after an erasure, and after it was shared with a reader that has
- * since left.
+ * Resolves the keys under which a change is encrypted. When a section's readers or their keys change, the next change
+ * rotates the section key. A former member or an attacker with a stolen key thus cannot read later changes, and a new
+ * reader cannot read earlier ones. The key is also rotated after an erasure, and after it was shared with a reader that
+ * has since left.
  */
 record SectionKeyResolver(Session session, Epoch epoch, KeyWrapper wrapper, CardId card) {
 
@@ -56,7 +56,7 @@ record SectionKeyResolver(Session session, Epoch epoch, KeyWrapper wrapper, Card
     /**
      * Resolves the keys for a change of a section, and generates new ones if necessary.
      *
-     * @param readers the readers by consent
+     * @param readers the non-parties that may read the card by the patient's consent
      * @throws DependencyPendingException if the section has keys that have not arrived yet
      */
     ResolvedKeys resolve(Section section, Parties parties, List<OrganizationId> readers) {
@@ -81,8 +81,9 @@ record SectionKeyResolver(Session session, Epoch epoch, KeyWrapper wrapper, Card
     }
 
     /**
-     * Returns whether the keys of an open proposal may be used. Their author knows them, so keys from an organization
-     * that may not write this section would give it read access.
+     * Returns whether a new change may be encrypted with the keys that an undecided proposal introduces. That
+     * proposal's author knows the keys, so it must be a party that may write the section. Otherwise it could gain read
+     * access.
      */
     private boolean mayIntroduceKeys(ChangeId open, Section section, Parties parties) {
         return new ProposalTable(session)
@@ -121,7 +122,10 @@ record SectionKeyResolver(Session session, Epoch epoch, KeyWrapper wrapper, Card
                 .orElseThrow(DependencyPendingException::card);
     }
 
-    /** Wraps the index keys of the other sections for the new readers of a handover. They cannot write without them. */
+    /**
+     * Wraps the index keys (from which touch keys are derived) of all sections except identity for a card's new
+     * parties. They cannot write to these sections without them.
+     */
     List<Wrap> indexKeys(Parties before, Handover handover) {
         List<Wrap> wraps = new ArrayList<>();
         for (Section section : EnumSet.complementOf(EnumSet.of(Section.IDENTITY))) {
@@ -137,8 +141,8 @@ record SectionKeyResolver(Session session, Epoch epoch, KeyWrapper wrapper, Card
     }
 
     /**
-     * Returns whether an open proposal depends, directly or transitively, on a failed one. Its keys will then never be
-     * committed.
+     * Returns whether an undecided proposal depends, directly or transitively, on a rejected or expired one. The keys
+     * that it introduces will then never be committed.
      */
     private boolean dependsOnFailed(ChangeId open) {
         ProposalTable proposals = new ProposalTable(session);

@@ -22,13 +22,13 @@ import java.util.stream.Stream;
 /**
  * A change as requested by a caller, before it is signed.
  *
- * @param opens the parties of the card, if the change opens it
+ * @param opens the parties of the card, if the change creates the card
  * @param resources the parsed entries, in the same order; they are parsed in advance because signing blocks other
  *     writes
- * @param facts facts to touch in addition to those derived from the entries
+ * @param facts business events that only one change may record, in addition to those derived from the entries
  * @param bases the versions that the caller saw, by name; an empty value means that the caller saw none
- * @param requires required changes in addition to those derived from references
- * @param handover the card's new parties, if the change hands the card over
+ * @param requires changes that must commit before or with this one, in addition to those derived from references
+ * @param handover the card's new parties, if the change replaces them
  */
 public record Submission(
         CardId card,
@@ -55,7 +55,10 @@ public record Submission(
         }
     }
 
-    /** Creates a single-entry change that this service writes itself, on an open card. */
+    /**
+     * Creates a submission that writes one entry to an existing card. It is for changes that this service generates
+     * itself.
+     */
     public static Submission of(
             CardId card, String reason, Content.Entry entry, Duration deadline, Optional<Handover> handover) {
         return new Submission(
@@ -73,12 +76,15 @@ public record Submission(
                 handover);
     }
 
-    /** Returns whether any citation discloses the target of a reference. */
+    /**
+     * Returns whether this submission has a citation (fields of a committed entry, with proof) for the referenced
+     * entry.
+     */
     public boolean cites(FhirReference reference) {
         return citations.stream().anyMatch(citation -> shows(citation, reference));
     }
 
-    /** Returns whether a citation discloses the target of a reference. */
+    /** Returns whether a citation (fields of a committed change, with proof) covers the referenced entry. */
     public static boolean shows(Citation citation, FhirReference reference) {
         return citation.opened().stream()
                 .map(Citation.Leaf::entry)
@@ -91,7 +97,7 @@ public record Submission(
                 && reference.type().equals(reference.type().flatMap(any -> type));
     }
 
-    /** Returns a copy of this submission with additional citations. */
+    /** Returns a copy of this submission with additional citations (proofs that referenced entries were committed). */
     public Submission withCitations(List<Citation> more) {
         List<Citation> all = Stream.concat(citations.stream(), more.stream()).toList();
         return new Submission(

@@ -36,8 +36,7 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
         try {
             epoch.resolve(section, parties, self.id());
         } catch (UnsatisfiablePolicyException e) {
-            throw unsatisfiable("The parties of this card cannot endorse a change to the " + section + " section: "
-                    + e.getMessage() + ".");
+            throw unsatisfiable("The parties of this card cannot provide the approvals that a change to the " + section + " section needs: " + e.getMessage() + ".");
         }
         submission.handover().ifPresent(handover -> require(session, submission.card(), handover));
         return parties;
@@ -50,8 +49,7 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
                     422,
                     "amendment-missing",
                     "Protocol feature not enabled",
-                    "This operation requires the protocol feature '" + feature.wire()
-                            + "', which the consortium has not enabled yet. Its first amendment enables the feature.");
+                    "This operation requires the protocol feature '" + feature.wire() + "', which is not enabled yet. The members enable it by adopting the first amendment" + " to the consortium document.");
         }
     }
 
@@ -66,7 +64,7 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
     /** Rejects the request if the whole card is erased. */
     public static void requireNotErased(Session session, CardId card) {
         if (new Erasures(session).of(card).stream().anyMatch(Erasures.LatestErasure::wholeCard)) {
-            throw new ProblemException(410, "card-erased", "Card erased", "The card has been erased. Open a new card.");
+            throw new ProblemException(410, "card-erased", "Card erased", "The card has been erased. Create a new card.");
         }
     }
 
@@ -76,9 +74,8 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
             throw new ProblemException(
                     422,
                     "card-not-opened",
-                    "Card cannot be opened",
-                    "To open a card, its first change must contain entries of the identity section, and"
-                            + " all parties must be consortium members.");
+                    "Card cannot be created",
+                    "To create a card, its first change must contain entries of the identity section," + " and all parties must be consortium members.");
         }
         return parties.equals(Parties.ALL) ? DefaultParties.of(epoch, self.id(), submission.resources()) : parties;
     }
@@ -92,8 +89,7 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
             throw notHandedOver("All parties must be consortium members.");
         }
         if (!epoch.canBeWritten(Section.IDENTITY, Parties.of(handover.parties()))) {
-            throw unsatisfiable("The new parties could not endorse a change to the identity section, so they could"
-                    + " never hand the card over again.");
+            throw unsatisfiable("The new parties could not provide the approvals that a change to the identity section" + " needs, so the card's parties could never be changed again.");
         }
         if (new CardTable(session).parties(card).isEmpty()) {
             throw DependencyPendingException.card();
@@ -101,10 +97,10 @@ public record SubmissionAuthorizer(LocalMember self, Epoch epoch) {
     }
 
     private static ProblemException notHandedOver(String detail) {
-        return new ProblemException(422, "card-not-handed-over", "Card cannot be handed over", detail);
+        return new ProblemException(422, "card-not-handed-over", "Card's parties cannot be changed", detail);
     }
 
     private static ProblemException unsatisfiable(String detail) {
-        return new ProblemException(422, "policy-unsatisfiable", "Policy cannot be satisfied", detail);
+        return new ProblemException(422, "policy-unsatisfiable", "Approval policy cannot be satisfied", detail);
     }
 }

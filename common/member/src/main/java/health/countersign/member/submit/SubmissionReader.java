@@ -47,7 +47,7 @@ public final class SubmissionReader {
         this.fields = JsonSlices.fields(body);
         for (String name : fields.keySet()) {
             if (!FIELDS.contains(name)) {
-                throw new MalformedException("", "unknown field");
+                throw new MalformedException("", "the request body has an unknown top-level field");
             }
         }
     }
@@ -57,7 +57,7 @@ public final class SubmissionReader {
         return new SubmissionReader(body);
     }
 
-    /** Returns the body as a change to an open card. */
+    /** Parses the request body as a change to an existing card. */
     public Submission change(CardId card) {
         if (fields.containsKey("parties")) {
             throw new MalformedException(
@@ -68,7 +68,10 @@ public final class SubmissionReader {
         return submission(card, Optional.empty());
     }
 
-    /** Returns the body as the change that opens a card. Without {@code parties}, the card gets the default parties. */
+    /**
+     * Parses the request body as the change that creates a card. Without {@code parties}, the card gets the default
+     * parties.
+     */
     public Submission opening(CardId card) {
         Parties parties = tree("parties")
                 .map(tree -> Parties.of(texts(tree, "parties").stream()
@@ -151,14 +154,14 @@ public final class SubmissionReader {
                         422,
                         "type-unsupported",
                         "Resource type not supported",
-                        "Entry " + i + " has the resource type " + type + ", which does not belong to any section.");
+                        "Entry " + i + " has the resource type " + type + ", which cannot be stored in any section of a card.");
             }
         }
         if (sections.size() > 1) {
             throw new ProblemException(
                     422,
                     "sections-mixed",
-                    "Multiple sections",
+                    "Entries belong to different sections",
                     "All entries of a change must belong to the same section, but these entries belong to "
                             + sections.stream().map(Section::wire).sorted().toList() + ".");
         }
@@ -198,8 +201,8 @@ public final class SubmissionReader {
     }
 
     /**
-     * Returns whether the change is resubmitted until it is decided. The default is true, unless the caller sets an
-     * explicit deadline.
+     * Returns whether the change is resubmitted automatically until it is approved or rejected. The default is true,
+     * unless the caller sets a deadline.
      */
     public boolean repeat() {
         Object repeat = tree("repeat").orElse(!fields.containsKey("deadlineSeconds"));

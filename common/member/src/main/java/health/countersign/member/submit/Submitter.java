@@ -27,8 +27,8 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Publishes submissions to the event log. Each is first signed and stored in the outbox. The stored bytes are then
- * appended, with retries, until the log acknowledges them.
+ * Publishes proposed changes to Kafka. Each is first signed and stored in the outbox table. The stored bytes are then
+ * sent, with retries, until Kafka acknowledges them.
  */
 public final class Submitter {
     public static final long TIMEOUT_MILLIS = 3_000;
@@ -80,8 +80,8 @@ public final class Submitter {
     }
 
     /**
-     * Signs and stores another change within the transaction of a submission. Pass the result to {@link
-     * #send(OutboxRecord)} once that submission has succeeded.
+     * Signs and stores an additional change in the database transaction of another submission. Pass the result to
+     * {@link #send(OutboxRecord)} once that submission has succeeded.
      *
      * @throws ProblemException if this organization cannot propose the change now
      */
@@ -90,7 +90,7 @@ public final class Submitter {
             return session.inSavepoint(
                     () -> signer.sign(session, List.of(submission), false).get(0));
         } catch (DependencyPendingException pending) {
-            throw Problems.unavailable("This service has not received the card's keys yet.");
+            throw Problems.unavailable("This service has not received the card's encryption keys yet. Try again later.");
         }
     }
 
@@ -124,7 +124,10 @@ public final class Submitter {
                 : Future.failedFuture(overloaded().exception());
     }
 
-    /** Signs and stores a change that this service writes itself. It is resubmitted until it is decided. */
+    /**
+     * Signs and stores a change that this service generates itself. The change is resubmitted until it is approved or
+     * rejected.
+     */
     public Future<OutboxRecord> enqueue(Submission submission) {
         return enqueue(
                 List.of(submission),
@@ -161,8 +164,9 @@ public final class Submitter {
     }
 
     /**
-     * Withdraws a proposal of this organization, or its replacement. It is not resubmitted, and validators reject it
-     * unless enough organizations have already approved it. The future succeeds when the event log has the withdrawal.
+     * Withdraws a proposal of this organization, or its latest resubmission. It is not resubmitted again. Validators
+     * reject it unless enough organizations have already approved it. The future succeeds when Kafka has the
+     * withdrawal.
      *
      * @return the id of the withdrawn change
      */
@@ -173,7 +177,7 @@ public final class Submitter {
         });
     }
 
-    /** Sends a stored response that a user gave. The future succeeds when the event log has it. */
+    /** Publishes a user's stored approval or refusal of a proposal. The future succeeds when Kafka has it. */
     public Future<Void> send(ReviewResponse response, CardId card) {
         return log.append(
                         Topic.ANSWERS,
@@ -184,8 +188,8 @@ public final class Submitter {
     }
 
     /**
-     * Signs the changes, and retries after each update to the card until the timeout. After that, unresolved references
-     * are assumed to point outside the card.
+     * Signs a group of changes. If data that they need has not arrived yet, it retries after each update to the card.
+     * After the timeout, unresolved references are assumed to point outside the card.
      */
     private Future<List<OutboxRecord>> sign(
             List<Submission> group,
@@ -223,7 +227,7 @@ public final class Submitter {
         });
     }
 
-    /** Appends a signed and stored proposal. If the event log does not acknowledge it, it is appended again later. */
+    /** Publishes a signed and stored proposal to Kafka. If Kafka does not acknowledge it, it is sent again later. */
     public Future<Void> send(OutboxRecord outboxRecord) {
         return log.append(
                         Topic.PROPOSALS,

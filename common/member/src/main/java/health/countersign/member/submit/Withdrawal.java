@@ -19,22 +19,25 @@ import java.util.Optional;
 
 /** Withdraws a proposal. A withdrawal is a refusal that is signed by the proposal's own author. */
 public record Withdrawal(LocalMember self, Session session) {
-    /** The finding code with which an author refuses its own proposal. */
+    /** The reason code in the refusal with which an author withdraws its own proposal. */
     static final String CODE = "withdrawn";
 
-    /** Returns the problem for a withdrawal that came after the proposal was approved. */
+    /** Returns the HTTP 409 error for a withdrawal that came after the proposal was approved. */
     public static ProblemException alreadyApproved() {
         return new ProblemException(
                 409,
                 "already-approved",
                 "Proposal already approved",
-                "The proposal can no longer be withdrawn. Submit another change to correct the entry.");
+                "The proposal is already approved and can no longer be withdrawn." + " Submit another change to correct the entry.");
     }
 
     /** The withdrawn proposal, and the refusal to append to the event log. */
     record WithdrawalResult(StoredProposal proposal, ReviewResponse refusal) {}
 
-    /** Withdraws a proposal, or its replacement. A repeated call returns the same refusal. */
+    /**
+     * Withdraws a proposal, or its latest resubmission, by signing a refusal as its author. A repeated call returns the
+     * same refusal.
+     */
     WithdrawalResult withdraw(ChangeId change) {
         StoredProposal last = latestReplacement(change);
         OrganizationId author = last.header().author();

@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The cards on which an amendment would make it impossible to write and approve changes of a section.
+ * The cards whose section could no longer be changed if an amendment (a new version of the consortium document) took
+ * effect.
  *
  * @param count the number of such cards in the whole consortium
  * @param cards the first such cards of which this organization is a party
@@ -23,7 +24,9 @@ public record AmendmentImpact(Section section, long count, List<CardId> cards) {
         cards = List.copyOf(cards);
     }
 
-    /** Returns one impact for each section that has affected cards. */
+    /**
+     * Finds the cards that could no longer be changed in the new epoch. Returns one result for each affected section.
+     */
     public static List<AmendmentImpact> of(Session session, OrganizationId self, Epoch before, Epoch after) {
         CardTable parties = new CardTable(session);
         List<PartyCount> all = parties.countByParties();

@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds the data needed to verify a card: its committed changes, their positions on the ledger, and every content leaf
- * that this organization can read. The leaves have the same format as in packs, so anybody can hash them and compare
- * the result with the signed commitment.
+ * Builds the data needed to verify a card: its committed changes, their positions on the ledger, and the content that
+ * this organization can read. Content is given as salted Merkle leaves, as in packs. Anybody can hash them and compare
+ * the result with the hash in the signed header.
  */
 public record CardProofBuilder(LocalMember self, Session session) {
     private static final int MAX_PAGE_SIZE = 1_000;
-    /** A page ends once the total length of its contents exceeds this limit. */
+    /** The content length at which a page of changes ends. The last change on a page may exceed it. */
     private static final long MAX_BYTES = 8_000_000;
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -46,9 +46,10 @@ public record CardProofBuilder(LocalMember self, Session session) {
     }
 
     /**
-     * A change with its disclosed content.
+     * A change with the content that is needed to verify it.
      *
-     * @param leaves pairs of salt and value, seven for each entry; empty if this organization cannot read the change
+     * @param leaves Merkle leaves as pairs of salt and value, seven for each entry; empty if this organization cannot
+     *     read the change
      */
     public record DisclosedChange(TransactionRef place, ArrayNode leaves) {
         public ObjectNode tree() {
@@ -85,8 +86,8 @@ public record CardProofBuilder(LocalMember self, Session session) {
     }
 
     /**
-     * Returns a page of transaction ids of the card's lane, after the given one or starting with the genesis
-     * transaction.
+     * Returns a page of the ledger transaction ids in the card's lane. The page starts after the given id, or else with
+     * the lane's first transaction.
      */
     public List<String> lane(CardId card, Optional<String> after) {
         requireVisible(card);

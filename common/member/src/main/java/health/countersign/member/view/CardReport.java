@@ -47,7 +47,8 @@ import java.util.stream.Stream;
 /** Renders a card as this organization may see it, and its history with the author and signers of every version. */
 public record CardReport(LocalMember self, ProposalReport proposals) {
     /**
-     * A search with this many cards cannot be about one person. It uses a common id, or an identifier without a system.
+     * The number of matching cards from which a search cannot be about one patient. Such a search uses a common id, or
+     * an identifier without a system.
      */
     private static final int MAX_CARDS_PER_PERSON = 100;
 
@@ -55,8 +56,9 @@ public record CardReport(LocalMember self, ProposalReport proposals) {
     private static final String CLAIM = "Claim";
 
     /**
-     * Returns the committed entries of the sections that this organization reads, each with its version and receipt,
-     * and the unconfirmed entries. A card whose opening is still pending has only unconfirmed entries.
+     * Returns a card as JSON, with the sections that this organization may read. Committed entries have their version
+     * and ledger position. Entries that are only proposed are listed separately as unconfirmed. A card whose creation
+     * is still pending has only those.
      */
     public Optional<ObjectNode> card(Session session, CardId card) {
         UnconfirmedEntries unconfirmed = new UnconfirmedEntries(self, session, proposals, card);
@@ -107,7 +109,10 @@ public record CardReport(LocalMember self, ProposalReport proposals) {
                 found -> found.readers().stream().map(OrganizationId::value).forEach(node.putArray("readers")::add));
     }
 
-    /** Adds an empty node for each section, and returns each section's array of unconfirmed entries. */
+    /**
+     * Adds an empty JSON object for each section. Returns each section's array for entries that are proposed but not
+     * committed.
+     */
     private Map<Section, ArrayNode> addSections(ObjectNode sections) {
         Map<Section, ArrayNode> unconfirmed = new EnumMap<>(Section.class);
         for (Section section : Section.values()) {
@@ -216,7 +221,7 @@ public record CardReport(LocalMember self, ProposalReport proposals) {
         flags.addAll(identityFlags(session, List.of(card)));
     }
 
-    /** Returns the flags that warn of further cards of the people of these cards. */
+    /** Returns JSON warnings that the patients of the given cards may have other cards too. */
     public static ArrayNode identityFlags(Session session, List<CardId> cards) {
         ArrayNode flags = JSON.arrayNode();
         new IdentityWarnings(session)
@@ -227,8 +232,8 @@ public record CardReport(LocalMember self, ProposalReport proposals) {
     }
 
     /**
-     * Returns a flag for each committed change whose content cannot be read, so that it is not mistaken for an absence
-     * of data.
+     * Returns a JSON warning for each committed change whose content cannot be read. Clients then do not mistake the
+     * gap for an absence of data.
      */
     public static ArrayNode flags(List<MissingContents.MissingContent> contents) {
         ArrayNode flags = JSON.arrayNode();
@@ -244,8 +249,8 @@ public record CardReport(LocalMember self, ProposalReport proposals) {
     }
 
     /**
-     * Returns a page of a person's cards that this organization may see. It includes linked cards, and cards that are
-     * not open yet.
+     * Returns a page of one patient's cards that this organization may see. It includes linked cards, and cards whose
+     * creation is not committed yet.
      */
     public List<CardId> page(Session session, PatientKey person, Optional<CardId> after, int limit) {
         if (!self.reads(Section.IDENTITY)) {
@@ -266,7 +271,7 @@ public record CardReport(LocalMember self, ProposalReport proposals) {
                 .toList();
     }
 
-    /** Returns a page of the open cards that this organization can see. */
+    /** Returns a page of the committed cards that this organization may see. */
     public List<CardId> page(Session session, Optional<CardId> after, int limit) {
         List<CardId> page = new ArrayList<>();
         Optional<CardId> last = after;

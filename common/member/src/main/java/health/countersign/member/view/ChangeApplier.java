@@ -20,7 +20,7 @@ import java.time.Instant;
 public record ChangeApplier(LocalMember self, Session session) {
 
     /**
-     * Applies a change.
+     * Applies a committed change to this organization's local database of cards.
      *
      * @param now the time at which the validity of consents is evaluated
      */

@@ -10,7 +10,10 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** Adds a timeline to the report of a change: the time of each response, the batch signers, and the commit time. */
+/**
+ * Adds a timeline to the JSON report of a change: when each reviewer responded, who signed the batch, and when it was
+ * committed.
+ */
 record ChangeTimeline(Session session) {
 
     void addTo(ObjectNode report, ChangeId change) {

@@ -27,13 +27,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Traces a submitted message. It finds changes by business identifier, FHIR id, change id or transaction id. */
+/**
+ * Finds out what happened to data that a client submitted. It looks up changes by business identifier, FHIR id, change
+ * id or ledger transaction id.
+ */
 public record ChangeTracer(LocalMember self, ProposalReport reports) {
     private static final int MAX_CHANGES = 100;
     /** The maximum number of uncommitted entries to scan. They are not in the identifier index. */
     private static final int MAX_SCANNED = 10_000;
 
-    /** The maximum number of changes to decrypt when searching their reasons. */
+    /** The maximum number of changes to decrypt when searching their free-text reasons for a message control number. */
     private static final int MAX_DECRYPTED = 1_000;
 
     private static final String MESSAGE_PREFIX = "Message ";
@@ -100,8 +103,8 @@ public record ChangeTracer(LocalMember self, ProposalReport reports) {
         }
 
         /**
-         * Searches by message control number. The gateway lists the control numbers of a message in the reason of its
-         * changes.
+         * Finds changes by the control number of the HL7 or X12 message that caused them. The gateway lists these
+         * numbers in each change's free-text reason.
          */
         private Matches fromMessages(boolean complete) {
             List<ChangeId> own = changes.latestOf(self.id(), MAX_DECRYPTED);

@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Issues citations, which disclose leaves of committed changes. They are available to parties of the card that write
- * claims, and to readers of the section. Only readers may request the whole content.
+ * Issues citations: selected fields of a committed change, with Merkle proofs. Parties of the card may request them if
+ * they write claims or may read the section. Only the latter may request the whole content.
  *
  * @param contents a cache that is shared between requests
  */
@@ -50,8 +50,8 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
     }
 
     /**
-     * Finds an entry by its consortium-wide id, which organizations without access to medical data use. The entry may
-     * be on a linked card.
+     * Finds an entry by its consortium-wide id. Organizations without access to medical data use that id. The entry may
+     * be on a linked card of the same patient.
      */
     private Optional<EntryVersion> findByGlobalId(CardId card, FhirReference reference) {
         return reference
@@ -63,7 +63,7 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
                         new EntryTable(session).current(resource.card(), Optional.of(resource.type()), resource.id()));
     }
 
-    /** Cites the given fields of the entry that a reference points to. */
+    /** Returns a citation (selected fields with Merkle proofs) of the entry that a reference points to. */
     public Citation cite(CardId card, OrganizationId requester, FhirReference reference, Set<LeafField> fields) {
         EntryVersion entry = find(card, requester, reference);
         StoredProposal proposal =
@@ -72,7 +72,7 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
     }
 
     /**
-     * Cites the given fields of an entry of a committed change.
+     * Returns a citation (selected fields with Merkle proofs) of one entry of a committed change.
      *
      * @param entry the entry's name, or its index in the change
      */
@@ -81,7 +81,9 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
         return cite(proposal, requester, indexOf(change, entry), fields);
     }
 
-    /** Cites the given fields of the entry at the given index of a committed change. */
+    /**
+     * Returns a citation (selected fields with Merkle proofs) of the entry at the given index of a committed change.
+     */
     public Citation cite(CardId card, OrganizationId requester, ChangeId change, int index, Set<LeafField> fields) {
         return cite(proposal(card, requester, change), requester, index, fields);
     }
@@ -95,8 +97,7 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
                 && !new HistoryAccessPolicy(self, session, proposal.header().card())
                         .grantsAccess(proposal.proposal(), requester)) {
             throw Problems.forbidden(
-                    "The card was handed over to the requesting organization without its earlier history,"
-                            + " which includes this change.");
+                    "The requesting organization has no access to this change:" + " it became a party of the card later, without access to the earlier history.");
         }
         boolean reader = self.document().reads(requester, proposal.header().section());
         if (fields.contains(LeafField.CONTENT) && !reader) {
@@ -138,13 +139,12 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
     }
 
     /**
-     * Checks the requester's entitlement. It runs before any lookup, so that a request cannot reveal which entries
-     * exist.
+     * Rejects a requester that neither writes claims nor may read the section. Call it before any lookup, so that a
+     * request cannot reveal which entries exist.
      */
     private void requireEntitled(OrganizationId requester, Section section) {
         if (!isEntitled(requester, section)) {
-            throw Problems.forbidden("Only organizations that write claims or have read access to the " + section
-                    + " section may request citations from it.");
+            throw Problems.forbidden("Only organizations that write claims or have read access to the " + section + " section may request citations (proofs of its entries).");
         }
     }
 
@@ -162,8 +162,8 @@ public record CitationService(LocalMember self, Session session, CitedContentCac
         return Problem.of(
                         409,
                         "not-confirmed",
-                        "Entry not confirmed",
-                        "The entry cannot be cited, because the ledger has not confirmed it.")
+                        "Entry not committed",
+                        "No proof of this entry is available, because the entry is not committed on the ledger.")
                 .asRetryable();
     }
 }

@@ -7,14 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Caches the most recently cited contents. Claims cite many entries of the same change, each in a separate request. */
+/**
+ * Caches the decrypted content of the changes for which citations (proofs of single entries) were last requested. A
+ * claim needs many citations from one change, each in a separate request.
+ */
 public final class CitedContentCache {
     private static final int MAX_ENTRIES = 4;
 
     private final Map<ChangeId, ContentLeaves> cache = BoundedMap.lru(MAX_ENTRIES);
 
     /**
-     * Returns the leaves of a change.
+     * Returns the content of a change as Merkle tree leaves.
      *
      * @param loader loads them on a cache miss; only one load runs at a time
      */

@@ -4,7 +4,10 @@ import health.countersign.store.engine.Session;
 
 /** Listener that is notified when a lane enters an epoch. */
 public interface EpochListener {
-    /** Called on the store's writer, in the transaction that stores the epoch. */
+    /**
+     * Called when a lane enters a new epoch. It runs on the database's writer thread, in the transaction that stores
+     * the epoch.
+     */
     void onEntering(Session session, int lane);
 
     /** Called on the organization's event loop once the epoch is durable, even if another replica applied it. */

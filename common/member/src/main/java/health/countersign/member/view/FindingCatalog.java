@@ -11,11 +11,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Maps finding codes to human-readable descriptions. Only the codes are exchanged between organizations. */
+/**
+ * Maps the codes of review findings (reasons for refusals, and remarks) to readable descriptions. Only the codes are
+ * exchanged between organizations.
+ */
 public final class FindingCatalog {
     private final Map<String, String> descriptions = new LinkedHashMap<>();
 
-    /** Creates a catalog of the common refusal reasons, the batch conditions, and the given review rules. */
+    /**
+     * Creates a catalog that describes the common reasons for refusing a change or a batch, and the codes of the given
+     * review rules.
+     */
     public FindingCatalog(Map<String, String> rules) {
         descriptions.putAll(RefusalReason.catalog());
         for (BatchCondition condition : BatchCondition.values()) {
@@ -26,8 +32,7 @@ public final class FindingCatalog {
         descriptions.put("expired", "The proposal did not receive enough approvals before its deadline.");
         descriptions.put(
                 Reviewer.HISTORY_INCOMPLETE,
-                "The reviewer never received part of the card's history, so it did not check the change"
-                        + " against that part.");
+                "The reviewing organization checked the change against an incomplete card, because it" + " never received part of the card's history.");
         descriptions.putAll(rules);
     }
 

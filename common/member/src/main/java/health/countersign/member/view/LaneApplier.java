@@ -52,16 +52,16 @@ public record LaneApplier(
     private static final Logger LOG = LoggerFactory.getLogger(LaneApplier.class);
 
     /**
-     * A verdict, the head against which it was reached, and the consortium versions in force before and after the
-     * transaction.
+     * The result of verifying a transaction. It includes the lane's head at that time, and the consortium versions
+     * before and after the transaction.
      */
     private record VerifiedTransaction(Head from, TransactionVerdict verdict, long before, long after) {}
 
     /**
-     * Verifies the next transaction against the applied state, and applies it. The future succeeds when the result is
-     * durable.
+     * Verifies the lane's next ledger transaction and applies it to the local database. The future succeeds when the
+     * result is durable.
      *
-     * @return whether deferred drafts may be waiting for the lane to advance
+     * @return whether proposed batches may be waiting for the lane to advance before this organization can sign them
      */
     public Future<Boolean> apply(Transaction tx, long height) {
         return tx.parent().isEmpty() ? verifyGenesis(tx).map(true) : advance(tx, height);
@@ -73,7 +73,11 @@ public record LaneApplier(
                 .onSuccess(drafts -> Batch.amendmentIn(tx.metadata()).ifPresent(amendment -> epochs.onEntered(lane)));
     }
 
-    /** @param verified empty if the transaction has already been applied */
+    /**
+     * Applies a transaction and wakes the requests that wait for its changes.
+     *
+     * @param verified the result of verifying the transaction; empty if it has already been applied
+     */
     private Future<Boolean> advance(Transaction tx, long height, Optional<VerifiedTransaction> verified) {
         if (verified.isEmpty()) {
             return store.compute(() -> changes(tx)).onSuccess(this::wakeWaiters).map(true);
@@ -117,7 +121,7 @@ public record LaneApplier(
     }
 
     private Optional<VerifiedTransaction> verify(Session session, LaneState state, Transaction tx) {
-        // Another replica may be far ahead of us.
+        // Skip the transaction if another replica that shares the database has already applied it.
         if (new CommittedChangeTable(session).isApplied(tx.id())) {
             self.loadEpochs(session);
             return Optional.empty();
@@ -204,8 +208,8 @@ public record LaneApplier(
     }
 
     /**
-     * Returns the changes of a transaction that another replica applied. Requests that wait at this replica must be
-     * woken too.
+     * Returns the changes in a transaction that another replica applied. They are needed to wake the requests that wait
+     * for them at this replica.
      */
     private static List<EndorsedChange> changes(Transaction tx) {
         try {

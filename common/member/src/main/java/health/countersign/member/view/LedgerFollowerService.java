@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows all lanes on the organization's own ledger node. It applies each new transaction, and then seals the drafts
- * that were waiting for it.
+ * Follows all lanes on the organization's own ledger node. It applies each new transaction, and then signs the proposed
+ * batches that were waiting for it.
  */
 public final class LedgerFollowerService {
     private static final long CATCH_UP_MILLIS = 600_000;
@@ -97,19 +97,22 @@ public final class LedgerFollowerService {
                         return Future.succeededFuture();
                     }
                     return pollsLeft == 0
-                            ? Future.failedFuture("the read model is behind the ledger on lane " + lane)
+                            ? Future.failedFuture("this service's database has not caught up with the ledger on lane " + lane)
                             : memberContext.store().delay(POLL_MILLIS).compose(v -> catchUp(lane, end, pollsLeft - 1));
                 });
     }
 
-    /** Returns whether a lane is stalled at a protocol feature that only a later version of this program supports. */
+    /**
+     * Returns whether a lane is stalled because it uses a protocol feature that requires a newer release of this
+     * program.
+     */
     public boolean isOutdated() {
         return outdated;
     }
 
     /**
-     * Returns whether all transactions are applied that the ledger held at the first successful call. Until then, it
-     * fails while the ledger is unavailable.
+     * Returns whether this service has caught up with the ledger. The target is the end of each lane at the first call
+     * that reached the ledger. Until then, the future fails while the ledger is unavailable.
      */
     public Future<Boolean> isCaughtUp() {
         if (initialHeads.isEmpty()) {

@@ -27,10 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends proposals whose outcome is lost: those that {@link OutcomeRetentionPolicy} considers ended, and those that a
- * recreated event log no longer holds. It first reads the log's time and the ledger, so that a store that is being
- * rebuilt never treats such a proposal as open. Proposals that arrived while the ledger was unavailable are ended
- * later.
+ * Marks pending proposals as expired when Kafka can no longer report their outcome. That is the case if {@link
+ * OutcomeRetentionPolicy} considers them too old, or if a recreated topic no longer holds them. It first reads the
+ * broker's time and the ledger, so that a database rebuild never treats such a proposal as pending. Proposals that
+ * arrived while the ledger was unavailable are handled later.
  */
 public final class LostOutcomeHandler {
     private static final long POLL_MILLIS = 60_000;
@@ -41,10 +41,10 @@ public final class LostOutcomeHandler {
     private static final Logger LOG = LoggerFactory.getLogger(LostOutcomeHandler.class);
 
     /**
-     * The current time of the event log and the start of its lanes. The current time is the earlier of the broker's
-     * clock and the local clock, so that one fast clock cannot end open proposals.
+     * The current time, and the time of the oldest proposal that Kafka has in each lane. The current time is the
+     * earlier of the broker's clock and the local clock, so that one fast clock cannot expire pending proposals.
      *
-     * @param startOf the append time of the oldest proposal in each lane; the log retains all proposals
+     * @param startOf the append time of the oldest proposal in each lane; Kafka retains all proposals
      */
     record LogTimes(Instant now, Map<TopicLane, Instant> startOf) {
         static LogTimes of(Instant log, Instant localTime, Map<TopicLane, Instant> starts) {
@@ -106,8 +106,7 @@ public final class LostOutcomeHandler {
                 .<Void>mapEmpty()
                 .onFailure(failure -> LOG.atInfo()
                         .addKeyValue("failure", failure.getClass().getSimpleName())
-                        .log("failed to check for missed outcomes because Kafka or the ledger is"
-                                + " unavailable; retrying later"));
+                        .log("failed to check for proposals with a lost outcome, because Kafka or the" + " ledger is unavailable; retrying later"));
     }
 
     private Future<LogTimes> times(Collection<Integer> lanes) {
@@ -128,7 +127,10 @@ public final class LostOutcomeHandler {
                         head -> head.isEmpty() ? Future.succeededFuture() : endLost(lane, times, head.get(), ATTEMPTS));
     }
 
-    /** Ends the lost proposals of a lane, once everything is applied that the ledger held at the given log time. */
+    /**
+     * Expires a lane's proposals whose outcome Kafka can no longer report. It first waits until the ledger has been
+     * applied up to the given head transaction.
+     */
     private Future<Void> endLost(int lane, LogTimes times, Transaction head, int attempts) {
         return memberContext
                 .store()
@@ -154,7 +156,7 @@ public final class LostOutcomeHandler {
                         .find(proposal.change())
                         .filter(stored -> retention.isPastRetention(stored.header(), times.now()))
                         .isPresent());
-        // This organization's own proposals are retransmitted instead.
+        // Skip this organization's own proposals: if Kafka lost them, they are sent again instead of being expired.
         Stream<Summary> lostWithLog = proposals.undecided(times.startOf(lane)).stream()
                 .filter(proposal -> !new Outbox(session).contains(proposal.change()));
         Set<ChangeId> ended = Stream.concat(pastRetention, lostWithLog)

@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Stores the responses of other organizations and the validator's outcomes from the event log. If they disagree with
- * the ledger, the ledger prevails.
+ * Stores other organizations' approvals and refusals, and the validator's decisions on proposals, as they arrive from
+ * Kafka. If they disagree with the ledger, the ledger prevails.
  */
 public record OutcomeHandler(
         StoreExecutor store,
@@ -36,13 +36,16 @@ public record OutcomeHandler(
         Resubmitter resubmitter,
         Submitter submitter,
         LedgerCatchUpTrigger ledger) {
-    /** The effects of a list of outcomes: the endorsed changes, the ended changes, and the resubmissions. */
+    /**
+     * The effects of the validator's decisions: the changes with enough approvals, the rejected or expired changes, and
+     * the resubmissions.
+     */
     private record OutcomeEffects(List<ChangeId> endorsed, List<ChangeId> ended, List<OutboxRecord> resubmissions) {}
 
-    /** A response with its append time in the event log. */
+    /** An approval or refusal, with the time at which Kafka appended it. */
     private record ReceivedResponse(ReviewResponse response, Instant appended) {}
 
-    /** Stores the responses of a poll. */
+    /** Stores the approvals and refusals from one Kafka poll. */
     public Future<Void> onResponses(RecordBatch poll) {
         List<ReceivedResponse> responses = poll.records().stream()
                 .flatMap(loggedEvents -> loggedEvents.events().stream()
@@ -65,8 +68,9 @@ public record OutcomeHandler(
     }
 
     /**
-     * Stores the outcomes of a poll, and resubmits proposals that merely lost a race. Endorsements are written with
-     * lower priority, because callers wait for the final outcome and not for the quorum.
+     * Stores the validator's decisions from one Kafka poll, and resubmits proposals that failed only because of a
+     * concurrent change. Events that report enough approvals are written with lower priority, because callers wait for
+     * the final outcome.
      */
     public Future<Void> onOutcomes(RecordBatch poll) {
         List<Event> events =
@@ -74,7 +78,8 @@ public record OutcomeHandler(
         if (events.isEmpty()) {
             return Future.succeededFuture();
         }
-        // A proposal that the ledger has overtaken is resubmitted immediately, so catch up with the ledger first.
+        // Catch up with the ledger first. A proposal that was rejected because the ledger changed is resubmitted
+        // immediately, and needs the new state.
         boolean overtaken = events.stream()
                 .anyMatch(event -> event instanceof ProposalRejected rejected
                         && ExpiryClassifier.reportsLedgerChange(rejected.rejection()));

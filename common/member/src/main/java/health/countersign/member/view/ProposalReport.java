@@ -35,13 +35,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds the status report of a proposal: its approvals with their basis, its refusals with their reasons, the awaited
- * reviewers and the outcome.
+ * Builds the JSON status report of a proposal: its approvals with what each reviewer checked, its refusals with their
+ * reasons, the reviewers that have not responded, and the outcome.
  */
 public record ProposalReport(LocalMember self, FindingCatalog catalog) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-    /** A report, and whether it is final. */
+    /** The JSON status report of a change, and whether the change has reached a final state. */
     public record Report(ObjectNode body, Header header, boolean isFinal) {}
 
     public Optional<Report> of(Session session, ChangeId change) {
@@ -55,7 +55,10 @@ public record ProposalReport(LocalMember self, FindingCatalog catalog) {
         return proposal.map(stored -> addErasureStatus(session, report(session, stored)));
     }
 
-    /** Marks the content as erased if it is. If the change is an erasure, adds the status of each holder. */
+    /**
+     * Adds erasure information to a report. It marks erased content as such. For a change that requests an erasure, it
+     * adds the status of each organization that holds the data.
+     */
     private Report addErasureStatus(Session session, Report report) {
         Header header = report.header();
         ObjectNode body = report.body();
@@ -87,7 +90,10 @@ public record ProposalReport(LocalMember self, FindingCatalog catalog) {
         return report;
     }
 
-    /** Returns the report with the time of each response, the batch signers and the commit time. */
+    /**
+     * Returns the status report of a change, including when each reviewer responded, who signed the batch, and when it
+     * was committed.
+     */
     public Optional<Report> withTimeline(Session session, ChangeId change) {
         Optional<Report> report = of(session, change);
         report.ifPresent(found -> new ChangeTimeline(session).addTo(found.body(), change));
@@ -99,8 +105,8 @@ public record ProposalReport(LocalMember self, FindingCatalog catalog) {
     }
 
     /**
-     * Returns the report with its timeline. For an uncommitted change, it also includes the entries that this
-     * organization may read.
+     * Returns the status report of a change with its timeline. For an uncommitted change, it also includes the entries
+     * that this organization may read.
      */
     public Optional<Report> withEntries(Session session, ChangeId change) {
         Optional<Report> report = withTimeline(session, change);
@@ -112,7 +118,7 @@ public record ProposalReport(LocalMember self, FindingCatalog catalog) {
         return report;
     }
 
-    /** Returns the report of a committed change with only the responses that are on the ledger. */
+    /** Returns the status report of a committed change, with only the approvals and refusals that are on the ledger. */
     Report onLedger(Session session, CommittedChange change) {
         return addErasureStatus(
                 session,
@@ -122,7 +128,11 @@ public record ProposalReport(LocalMember self, FindingCatalog catalog) {
                         List.of()));
     }
 
-    /** @param logged responses from the event log; an organization may have responded after the commit */
+    /**
+     * Builds the status report of a committed change.
+     *
+     * @param logged the approvals and refusals from Kafka; an organization may have responded after the commit
+     */
     private Report committed(CommittedChange change, Optional<StoredProposal> proposal, List<ReviewResponse> logged) {
         ObjectNode body = head(change.evidence().id(), change.evidence().header(), ProposalState.COMMITTED);
         putTime(body, proposal.flatMap(StoredProposal::appended));
@@ -188,7 +198,7 @@ public record ProposalReport(LocalMember self, FindingCatalog catalog) {
         }
     }
 
-    /** Returns the report of remarks on the entries of a card. */
+    /** Returns a renderer for the remarks (non-blocking review findings) on a card's entries. */
     RemarkReport remarks(Session session, CardId card) {
         return new RemarkReport(self, catalog, session, card);
     }
@@ -208,7 +218,10 @@ public record ProposalReport(LocalMember self, FindingCatalog catalog) {
                         .toList();
     }
 
-    /** Returns whether the author withdrew a proposal in time. That is known only once the proposal has ended. */
+    /**
+     * Returns whether the author's withdrawal of a proposal took effect. That is known only once the proposal has
+     * reached a final state.
+     */
     boolean isWithdrawn(Session session, StoredProposal stored) {
         return stored.isWithdrawn() || (stored.endedUnopposed() && isRefusedByAuthor(session, stored));
     }

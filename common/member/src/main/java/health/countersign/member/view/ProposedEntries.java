@@ -13,7 +13,10 @@ import health.countersign.store.proposal.StoredProposal;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the entries of changes in any state, as far as this organization may read them. */
+/**
+ * Reads the FHIR entries of a change, whether it is pending, committed or rejected. It returns only entries that this
+ * organization may read.
+ */
 record ProposedEntries(LocalMember self, Session session) {
 
     private Optional<Content> content(StoredProposal proposal) {
@@ -41,7 +44,7 @@ record ProposedEntries(LocalMember self, Session session) {
     }
 
     /**
-     * Returns the entries of a change that are stored in plaintext. Once the change is committed, that is all of them.
+     * Returns the entries of a change that are stored in plaintext. For a committed change, these are all its entries.
      */
     List<Content.Entry> stored(ChangeId change) {
         return new EntryTable(session)

@@ -15,31 +15,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks whether the read model has everything that the event log and the ledger held when this service started. Until
- * then, queries would report pending data as absent. Confined to one event loop.
+ * Tracks whether the local read model has caught up with the data that Kafka and the ledger held at startup. Until
+ * then, queries would wrongly report data as absent. Confined to one event loop.
  */
 public final class ReadModelReadiness {
-    /** The name of the ledger source, which is mandatory. */
+    /** The name under which the ledger is registered as a data source. This source is mandatory. */
     public static final String LEDGER = "ledger";
 
     private static final long POLL_MILLIS = 200;
     private static final long TIMEOUT_MILLIS = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(ReadModelReadiness.class);
 
-    /** How far the read model can serve queries. */
+    /** Whether the read model can serve queries, and whether its data is current. */
     public enum State {
-        /** It serves no queries, because data from before this start is still missing. */
+        /** The read model serves no queries, because it is still loading data that was written before startup. */
         FILLING,
         /**
-         * It serves the data that it had before this start. Patients need treatment even while the event log or the
-         * ledger is unavailable, so stale data is better than none, provided that each response says so.
+         * The read model serves possibly stale data, because Kafka or the ledger was unavailable at startup. Patients
+         * need treatment during an outage too, so stale data is better than none. Each response must carry a warning.
          */
         BEHIND,
-        /** It is up to date and serves all queries. */
+        /** The read model is up to date and serves all queries. */
         CURRENT
     }
 
-    /** The progress of a source of the read model toward the end that it had at startup. */
+    /**
+     * Whether a data source (Kafka or the ledger) is still being read, is unavailable, or has been read up to its end
+     * at startup.
+     */
     private enum SourceState {
         NOT_READ,
         AWAY,
@@ -62,8 +65,8 @@ public final class ReadModelReadiness {
     }
 
     /**
-     * Starts polling the sources. The future succeeds when the read model can serve queries. It fails if the access
-     * audit log is missing, because no reads are allowed then.
+     * Starts polling whether the data sources (Kafka and the ledger) have been read. The future succeeds when the read
+     * model can serve queries. It fails if the access audit log is missing, because no reads are allowed then.
      *
      * @param checks for each source, a check of whether it has been read; the check fails or is slow while the source
      *     is unavailable
@@ -85,7 +88,10 @@ public final class ReadModelReadiness {
         return state;
     }
 
-    /** Returns the sources that have not been read since startup and are currently unavailable, such as {@code log}. */
+    /**
+     * Returns the names of the data sources that are unavailable and have not been read since startup, such as {@code
+     * log} for Kafka.
+     */
     public List<String> unavailableSources() {
         return sources.entrySet().stream()
                 .filter(source -> source.getValue() == SourceState.AWAY)
@@ -108,8 +114,8 @@ public final class ReadModelReadiness {
     }
 
     /**
-     * Checks that the access audit log has not been lost or replaced. The ledger provides the evidence, before this
-     * organization seals or writes anything in this run.
+     * Checks that the access audit log has not been lost or replaced. Earlier activity on the ledger shows that an
+     * audit log must exist. The check therefore runs before this service signs or writes anything.
      */
     private Future<Boolean> checkAuditLog() {
         return store.write(session -> new AuditLogContinuityCheck(session).confirm(self))

@@ -20,7 +20,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reports the remarks that organizations attached to their approvals of a card's entries. */
+/**
+ * Renders as JSON the remarks (non-blocking review findings) that organizations attached to their approvals of a card's
+ * entries.
+ */
 final class RemarkReport {
     private final LocalMember self;
     private final FindingCatalog catalog;
@@ -38,10 +41,11 @@ final class RemarkReport {
     }
 
     /**
-     * Returns the remarks on one entry and on its change as a whole. Pointers are relative to the resource.
+     * Returns the reviewers' remarks on one entry and on its change as a whole. Their JSON pointers are relative to the
+     * entry's resource.
      *
-     * @param header called only if the event log has approvals that the ledger lacks
-     * @param onLedger the approvals on the ledger, which may predate the event log
+     * @param header supplies the change's header; called only if Kafka has approvals that the ledger lacks
+     * @param onLedger the approvals on the ledger, which may be older than anything in Kafka
      * @param index the index of the entry in its change
      */
     ArrayNode of(ChangeId change, Supplier<Header> header, List<Approval> onLedger, int index) {

@@ -36,8 +36,8 @@ public final class StartupEndOffsets {
     }
 
     /**
-     * Returns whether all records are consumed that existed when the brokers first responded. Fails while they are
-     * unavailable.
+     * Returns whether the consumer has reached the end offsets that the brokers first reported after startup. The
+     * future fails while the brokers are unavailable.
      */
     public Future<Boolean> areReached() {
         if (remaining.isEmpty()) {

@@ -30,7 +30,7 @@ import java.util.Set;
  * the pending changes. It never names a card.
  */
 public record StatusReport(LocalMember self, ProposalReport proposals, Session session, Epoch epoch) {
-    /** A member that has not responded within this time is reported as silent. */
+    /** The time after which a member that has not responded to a proposal is reported as unresponsive. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final int MAX_UNANSWERED = 1_000;
@@ -64,7 +64,10 @@ public record StatusReport(LocalMember self, ProposalReport proposals, Session s
         silentSince(member.id(), lastSeen, now).ifPresent(time -> node.put("silentSince", time.toEpochMilli()));
     }
 
-    /** Returns when a version took effect. The founding time is not recorded, so the first proposal approximates it. */
+    /**
+     * Returns when a version of the consortium document took effect. No time is recorded for version 1, so the time of
+     * the first proposal is used.
+     */
     private Optional<Instant> effectiveSince(long version) {
         return version == 1
                 ? new LastSeenTable(session).firstAppendTime()
@@ -75,7 +78,10 @@ public record StatusReport(LocalMember self, ProposalReport proposals, Session s
                                 .findFirst();
     }
 
-    /** Returns the time of the first proposal that needed the member's response and arrived after its last message. */
+    /**
+     * Returns since when a member has been unresponsive. This is the time of the first proposal that needed the
+     * member's review and arrived after the member's last message.
+     */
     private Optional<Instant> silentSince(OrganizationId member, Optional<LastSeen> lastSeen, Instant now) {
         long joined = epoch.all().stream()
                 .filter(each -> each.members().contains(member))
@@ -94,7 +100,8 @@ public record StatusReport(LocalMember self, ProposalReport proposals, Session s
     }
 
     /**
-     * Returns whether a proposal expects a prompt response from a member. Erasures do not, because people review them.
+     * Returns whether a member is expected to review a proposal promptly. This is false for erasure requests, because
+     * they are reviewed manually.
      */
     private boolean expectsResponse(Header header, OrganizationId member) {
         return header.erasure().isEmpty()
@@ -102,7 +109,10 @@ public record StatusReport(LocalMember self, ProposalReport proposals, Session s
                 && epoch.resolve(header).organizations().contains(member);
     }
 
-    /** Adds one item for each section and set of awaited organizations, oldest first. */
+    /**
+     * Adds a summary of the pending changes, oldest first. Changes are grouped by section and by the reviewers that
+     * have not responded.
+     */
     private void addWaiting(ArrayNode list, Instant now) {
         Map<List<Object>, ObjectNode> items = new HashMap<>();
         for (StoredProposal.Summary open : new ProposalTable(session).undecided(now.plus(TIMEOUT))) {

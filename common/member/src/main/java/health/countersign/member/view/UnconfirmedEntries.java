@@ -20,8 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The unconfirmed entries of a card. They come from undecided proposals and from proposals that ended without a
- * decision. The latter are shown until a newer version of the entry exists or their author withdraws them.
+ * Renders the entries of a card that were proposed but are not committed. They come from pending proposals, and from
+ * proposals that ended without being approved or refused. The latter are shown until a newer version of the entry
+ * exists or their author withdraws them.
  */
 final class UnconfirmedEntries {
     private final LocalMember self;
@@ -40,7 +41,7 @@ final class UnconfirmedEntries {
                         .toList();
     }
 
-    /** Returns the parties of a card whose opening is still pending. */
+    /** Returns the parties of a card whose creation is proposed but not committed yet. */
     Optional<Parties> parties() {
         return proposals.stream()
                 .map(StoredProposal::header)
@@ -51,7 +52,10 @@ final class UnconfirmedEntries {
 
     private record ProposalWithEntries(StoredProposal proposal, List<Content.Entry> entries) {}
 
-    /** Adds each unconfirmed entry to the list of its section, if this organization reads that section. */
+    /**
+     * Adds each proposed but uncommitted entry to the JSON array of its section, if this organization may read that
+     * section.
+     */
     void addTo(Map<Section, ArrayNode> lists, CardId card, RemarkReport remarks) {
         Map<String, Long> newest = new EntryTable(session).currentOrdinals(card);
         ProposedEntries entries = new ProposedEntries(self, session);

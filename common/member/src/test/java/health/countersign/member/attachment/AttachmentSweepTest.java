@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An erasure receipt is signed only after a sweep has succeeded. */
+/**
+ * Tests the deletion of erased attachment files. An organization may sign its confirmation of an erasure only after
+ * that deletion has succeeded.
+ */
 @ExtendWith(VertxExtension.class)
 class AttachmentSweepTest {
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");

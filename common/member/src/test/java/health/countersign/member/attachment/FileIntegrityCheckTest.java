@@ -20,7 +20,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** {@link State#UNREADABLE} becomes a signed refusal, so only a fault of the file's author may cause it. */
+/**
+ * Tests the integrity check of attachment files. {@link State#UNREADABLE} makes the reviewer sign a refusal, so only a
+ * fault of the file's author may cause it.
+ */
 @ExtendWith(VertxExtension.class)
 class FileIntegrityCheckTest {
     private static final Bytes KEY = Bytes.of(Digest.of(new byte[] {1}).bytes());
@@ -105,7 +108,10 @@ class FileIntegrityCheckTest {
         }
     }
 
-    /** Java 17 ends a truncated response silently, and later versions throw. The handler retries in both cases. */
+    /**
+     * Runs the integrity check and, like the production code, treats an I/O error as "download again". On a truncated
+     * response, Java 17 just ends the stream, while newer versions throw.
+     */
     private State checkAsTheHandlerDoes() {
         try {
             return FileIntegrityCheck.check(store, attachment);

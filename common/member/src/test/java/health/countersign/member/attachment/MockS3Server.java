@@ -24,10 +24,14 @@ final class MockS3Server {
     private static final int PAGE_SIZE = 2;
     private static final String DELETE_MARKER = "x-amz-delete-marker";
 
-    /** @param body empty for a delete marker */
+    /**
+     * One version of an S3 object.
+     *
+     * @param body empty for a delete marker
+     */
     record Version(String key, String id, Optional<Buffer> body) {}
 
-    /** The newest version comes first. */
+    /** All stored object versions, newest first. */
     final List<Version> versions = new CopyOnWriteArrayList<>();
 
     /** IAM actions, such as {@code s3:DeleteObjectVersion}, that fail with 403. */
@@ -38,7 +42,10 @@ final class MockS3Server {
     volatile boolean ignoresVersionDeletes;
     volatile UnaryOperator<Buffer> onUpload = body -> body;
 
-    /** Selects the downloads that end halfway, by their value of {@link #downloads}, counting from 1. */
+    /**
+     * The predicate that selects which downloads are cut off halfway. It receives the value of {@link #downloads},
+     * counting from 1.
+     */
     volatile IntPredicate truncatedDownloads = download -> false;
 
     private final int port;

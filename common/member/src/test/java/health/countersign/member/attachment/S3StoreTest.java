@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the store against an in-memory mock of S3. */
+/** Runs the {@link FileStore} contract tests against an in-memory mock of S3. */
 @ExtendWith(VertxExtension.class)
 class S3StoreTest extends FileStoreContract {
     private MockS3Server server;

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the client handles the possible responses of another organization's service. */
+/**
+ * Tests how the client handles each possible response when it fetches an access audit log from another organization.
+ */
 class RemoteAuditLogClientTest {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
     private static final OrganizationId CLINIC = new OrganizationId("clinic");

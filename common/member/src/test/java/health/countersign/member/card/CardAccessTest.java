@@ -87,8 +87,8 @@ class CardAccessTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Rewrites the Consent as a research Consent. Earlier versions ignored the scope, so it would have produced the
-     * same keys and readers.
+     * Changes the stored Consent's scope to research. This simulates data from earlier releases, which ignored the
+     * scope and granted the same access for such a Consent.
      */
     private static void storeAsResearchConsent(InMemoryConsortium.MemberNode node) {
         String privacy =

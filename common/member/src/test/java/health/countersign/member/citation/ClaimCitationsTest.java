@@ -20,7 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests claims of organizations that request no citations from other members. */
+/**
+ * Tests claims of organizations that do not ask other members for citations (proofs that the billed entries were
+ * committed).
+ */
 class ClaimCitationsTest extends InMemoryConsortiumTestBase {
     private static final String PROCEDURE = "{\"sequence\":%d,\"procedureReference\":{\"reference\":\"%s\"}}";
 

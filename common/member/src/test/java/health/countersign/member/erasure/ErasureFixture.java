@@ -6,7 +6,7 @@ import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 
-/** Erases data in an {@link InMemoryConsortium} as if every holder had approved. */
+/** Erases data in an {@link InMemoryConsortium} as if every organization that holds the data had approved. */
 final class ErasureFixture {
     private ErasureFixture() {}
 

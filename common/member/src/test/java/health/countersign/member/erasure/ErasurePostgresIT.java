@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that the SQL statements for consents and erasures work on PostgreSQL, with the privileges of a service. */
+/**
+ * Checks that the SQL statements for consents and erasures work on PostgreSQL, with only the database privileges that a
+ * service has.
+ */
 class ErasurePostgresIT {
 
     @Test

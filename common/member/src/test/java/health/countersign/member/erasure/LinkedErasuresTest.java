@@ -133,7 +133,7 @@ class LinkedErasuresTest extends InMemoryConsortiumTestBase {
         consortium.commit(MemberNode.decode(erasure));
     }
 
-    /** Returns the status at the other holder. */
+    /** Returns the status of an erasure as reported by hospital-b, which also holds the data. */
     private JsonNode status(OutboxRecord erasure) {
         MemberNode holder = consortium.member("hospital-b");
         ProposalReport reports = new ProposalReport(holder.self(), new FindingCatalog(Map.of()));

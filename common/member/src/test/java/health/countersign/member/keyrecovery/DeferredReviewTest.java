@@ -39,7 +39,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that a reviewer does not respond to a proposal until it has the content to compare it with. */
+/**
+ * Checks that a reviewer postpones its response to a proposal until it has the card's earlier content to check the
+ * proposal against.
+ */
 class DeferredReviewTest extends InMemoryConsortiumTestBase {
     private static final String AUTHOR = "hospital-a";
     private static final String REVIEWER = "hospital-b";

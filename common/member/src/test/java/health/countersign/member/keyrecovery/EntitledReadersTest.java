@@ -60,8 +60,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests which parts of a card each member can read as members join and leave, keys are rotated, and the card is handed
- * over.
+ * Tests which parts of a card each member can read as members join and leave, keys are rotated, and the card's parties
+ * change.
  */
 @Tag("campaign")
 class EntitledReadersTest extends InMemoryConsortiumTestBase {
@@ -289,8 +289,8 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Builds a key proposal from a former party. It still has the index key, and wraps it for the correct readers
-     * together with a section key of its own.
+     * Builds a proposal in which a former party tries to introduce its own section key. It wraps that key for the
+     * correct readers, together with the real index key (the key for touches), which it still has.
      */
     private ProposalSubmitted plantKeys(MemberNode former, Session session, Parties parties) {
         Epoch epoch = former.self().epoch();

@@ -17,11 +17,13 @@ import java.util.stream.Stream;
 public final class KeyExchangeFixture {
     private KeyExchangeFixture() {}
 
-    /** Lets each organization request the keys and contents that it lacks, and each other one respond. */
+    /**
+     * Lets each organization request its missing keys and change contents, and lets the other organizations respond.
+     */
     public static void exchange(List<MemberNode> organizations) {
         for (MemberNode requester : organizations) {
             PendingKeyRequests keyRequests = new PendingKeyRequests(requester.self());
-            // The first call only notes what is missing.
+            // The first call only records which keys are missing. The second call returns the requests for them.
             requester.read(keyRequests::dueRequests);
             for (KeyRequest request : requester.read(keyRequests::dueRequests)) {
                 organizations.stream()

@@ -225,7 +225,9 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
         consortium.commit(submitted);
     }
 
-    /** Returns the key requests of the second poll. */
+    /**
+     * Polls twice for missing keys and returns the resulting key requests. The first poll only records what is missing.
+     */
     private List<KeyRequest> dueRequests() {
         PendingKeyRequests keyRequests = new PendingKeyRequests(requester.self());
         assertThat(requester.write(keyRequests::dueRequests)).isEmpty();
@@ -251,7 +253,7 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
                 .sign(request.apply(Signature.of(new byte[64])).signedBytes()));
     }
 
-    /** Returns the response of the first-ranked responder. */
+    /** Returns the response to a key request from the organization that is first in line to respond. */
     private RecoveryPayload firstResponse(KeyRequest request) {
         return OTHERS.stream()
                 .filter(other -> rank(other, request).equals(OptionalInt.of(0)))

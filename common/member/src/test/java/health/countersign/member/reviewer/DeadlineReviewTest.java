@@ -97,8 +97,8 @@ class DeadlineReviewTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Returns the response of a non-reader. A reader could not decrypt the content, which is bound to the original
-     * deadline.
+     * Returns the review response of an organization that checks only the header. One that reads the content could not
+     * decrypt it, because the encryption is bound to the original deadline.
      */
     private ReviewResponse response(Instant deadline) {
         return response(deadline, InMemoryConsortium.NOW);

@@ -28,7 +28,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests proposals whose outcome is no longer in the event log. */
+/** Tests proposals that are so old that Kafka has already deleted the validator's decision on them. */
 class OutcomeRetentionPolicyTest extends InMemoryConsortiumTestBase {
     private static final Duration RETENTION = Duration.ofDays(30);
 
@@ -130,7 +130,10 @@ class OutcomeRetentionPolicyTest extends InMemoryConsortiumTestBase {
                 session -> new ProposalTable(session).state(old.proposal().id()).orElseThrow());
     }
 
-    /** Returns the version on which a correction would be based. */
+    /**
+     * Returns the change that the clinic considers the latest version of the old proposal's entry. A correction would
+     * be based on it.
+     */
     private Optional<ChangeId> latest() {
         TouchKey key = old.proposal().header().touches().stream()
                 .map(Touch::key)

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests what happens to proposals and responses that are still open when an epoch begins or a handover commits. */
+/** Tests what happens to pending proposals and their reviews when a new epoch begins or the card's parties change. */
 class OvertakenProposalTest extends InMemoryConsortiumTestBase {
 
     private CardId card;
@@ -113,7 +113,10 @@ class OvertakenProposalTest extends InMemoryConsortiumTestBase {
         assertThat(consortium.deliver(again).values()).allMatch(ReviewResponse.Approval.class::isInstance);
     }
 
-    /** Otherwise each would be resubmitted on top of the other and fail with it, forever. */
+    /**
+     * A resubmitted change must not use a section key introduced by a change that depends on it. Otherwise each of the
+     * two would depend on the other, and both would fail forever.
+     */
     @Test
     void resubmissionDoesNotUseKeyOfDependentChange() throws IOException {
         ProposalSubmitted visit = hospital.sign(change(card, entry("Encounter", "e1", "\"status\":\"finished\"")));

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests how a reviewer checks the parties in a header. */
+/** Tests how a reviewer checks the list of parties in a change's header. */
 class PartiesReviewTest extends InMemoryConsortiumTestBase {
 
     @Test

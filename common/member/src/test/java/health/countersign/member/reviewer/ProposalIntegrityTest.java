@@ -52,7 +52,10 @@ class ProposalIntegrityTest extends InMemoryConsortiumTestBase {
                 .violation(submitted, self.lane(submitted.proposal().header().card()));
     }
 
-    /** Returns the first change with one reader's index key replaced by a different one from the same author. */
+    /**
+     * Returns the section's first change, but with a different index key (the key for touches) wrapped for one reader
+     * by the same author.
+     */
     private ProposalSubmitted withDifferentIndexKey(OrganizationId reader) {
         Header header = firstChange.proposal().header();
         LocalMember self = hospital.self();

@@ -172,7 +172,8 @@ class ReviewerTest extends InMemoryConsortiumTestBase {
         ProposalSubmitted other = touching(all -> Stream.concat(Stream.of(first), all));
         Map<String, ReviewResponse> responses = consortium.deliver(other);
 
-        // The header is bound to the ciphertext, so a reader cannot even decrypt it.
+        // The encryption authenticates the header, so a reader cannot even decrypt the content once the header is
+        // modified.
         assertThat(codes(Optional.of(responses.get("clinic")))).contains("content-unreadable");
         assertThat(responses.get("insurer")).isInstanceOf(Approval.class);
     }

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 class AppliedLaneTest extends InMemoryConsortiumTestBase {
     private static final int LANE = 0;
 
-    /** Two replicas share a read model, and a read may see an older state of it. */
+    /**
+     * Checks that two replicas that share a database see both their own and each other's transactions, even if a
+     * database read returns an older state.
+     */
     @Test
     void replicaSeesOwnStepsAndReloadsAfterOthers() throws Exception {
         InMemoryConsortium.MemberNode clinic = consortium.member("clinic");
@@ -41,7 +44,7 @@ class AppliedLaneTest extends InMemoryConsortiumTestBase {
             clinic.write(session -> new LaneHeadTable(session).advance(LANE, new Head(before, 0, 0), next));
             Proposal proposal = opening.proposal();
             if (random.nextInt(4) == 0) {
-                latest(clinic, writer, LaneState::head); // the store shows the step first
+                latest(clinic, writer, LaneState::head); // read the database before advancing in memory
             }
             writer.advance(new Step(before, next.transaction(), List.of(proposal), 1));
 

@@ -24,10 +24,10 @@ class AdmissionControllerTest {
         int accepted = 0;
         for (int millisecond = 0; millisecond < 20_000; millisecond++) {
             now += MILLISECOND;
-            if (millisecond % 5 == 0 && submit(Section.MEDICAL)) { // 200 per second
+            if (millisecond % 5 == 0 && submit(Section.MEDICAL)) { // 200 submissions per second
                 accepted++;
             }
-            if (millisecond % 20 == 0) { // 50 per second
+            if (millisecond % 20 == 0) { // 50 decisions per second
                 decide();
             }
         }
@@ -43,7 +43,7 @@ class AdmissionControllerTest {
 
             assertThat(submit(Section.MEDICAL)).isTrue();
 
-            if (open.size() > 200) { // each takes one second
+            if (open.size() > 200) { // each change is decided after one second
                 decide();
             }
         }
@@ -53,10 +53,10 @@ class AdmissionControllerTest {
     void backlogFromSlowStartDrains() {
         for (int millisecond = 0; millisecond < 60_000; millisecond++) {
             now += MILLISECOND;
-            if (millisecond % 5 == 0) { // 200 per second
+            if (millisecond % 5 == 0) { // 200 submissions per second
                 submit(Section.MEDICAL);
             }
-            if (millisecond > 5_000 && millisecond % 20 == 0) { // 50 per second, starting after 5 seconds
+            if (millisecond > 5_000 && millisecond % 20 == 0) { // 50 decisions per second, starting after 5 seconds
                 decide();
             }
         }
@@ -69,7 +69,7 @@ class AdmissionControllerTest {
         ledger = 5_000 * MILLISECOND;
         for (int millisecond = 0; millisecond < 60_000; millisecond++) {
             now += MILLISECOND;
-            if (millisecond % 10 == 0) { // 100 per second
+            if (millisecond % 10 == 0) { // 100 submissions per second
                 assertThat(submit(Section.MEDICAL)).isTrue();
             }
             if (millisecond % 5_000 == 0) {
@@ -82,7 +82,7 @@ class AdmissionControllerTest {
     void burstIsLimitedUntilFirstDecisions() {
         for (int millisecond = 0; millisecond < 8_000; millisecond++) {
             now += MILLISECOND;
-            if (millisecond % 5 == 0) { // 200 per second
+            if (millisecond % 5 == 0) { // 200 submissions per second
                 submit(Section.MEDICAL);
             }
         }
@@ -117,10 +117,10 @@ class AdmissionControllerTest {
     void lowPriorityCallersLeaveRoomForOthers() {
         for (int millisecond = 0; millisecond < 60_000; millisecond++) {
             now += MILLISECOND;
-            if (controller.admitLowPriority(Section.MEDICAL)) { // 1,000 per second
+            if (controller.admitLowPriority(Section.MEDICAL)) { // 1,000 attempts per second
                 signed(Section.MEDICAL);
             }
-            if (millisecond % 20 == 0) { // 50 per second
+            if (millisecond % 20 == 0) { // 50 decisions per second
                 decide();
             }
         }

@@ -87,7 +87,10 @@ class ChangeGroupTest extends InMemoryConsortiumTestBase {
         return new Event.ProposalRejected(ChangeRef.of(group.get(index).proposal()), rejection);
     }
 
-    /** Applies an outcome at all organizations, and returns the author's resubmissions. */
+    /**
+     * Applies the validator's decision on a proposal at all organizations, and returns the proposals that the author
+     * resubmits.
+     */
     private List<ProposalSubmitted> end(Event outcome) {
         Stream.of("hospital-b", "clinic", "billing-office", "insurer")
                 .forEach(other ->

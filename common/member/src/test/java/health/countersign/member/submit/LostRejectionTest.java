@@ -19,8 +19,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The author receives a rejection, and the event log then loses it. Without a retransmission, no other member would
- * learn the outcome.
+ * Tests the case that Kafka loses a rejection after the proposal's author has received it. Without a retransmission, no
+ * other member would learn the outcome.
  */
 class LostRejectionTest extends InMemoryConsortiumTestBase {
 

@@ -22,8 +22,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The author's withdrawal is confirmed, and the event log then loses it. Without a retransmission, others could still
- * approve the change.
+ * Tests the case that Kafka loses the withdrawal of a proposal after acknowledging it. Without a retransmission, other
+ * members could still approve the change.
  */
 class LostWithdrawalTest extends InMemoryConsortiumTestBase {
 

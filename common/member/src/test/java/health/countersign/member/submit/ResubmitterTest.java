@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests how an organization resubmits its proposals that ended without a decision. */
+/** Tests how an organization resubmits its proposals that ended without being approved or refused. */
 class ResubmitterTest extends InMemoryConsortiumTestBase {
     private static final Duration REVIEW_TIME = Duration.ofDays(1);
 
@@ -196,7 +196,10 @@ class ResubmitterTest extends InMemoryConsortiumTestBase {
         assertThat(resubmit(second.proposal())).isEmpty();
     }
 
-    /** The service whose read model was lost has already resubmitted it. */
+    /**
+     * A service that rebuilds its database must not resubmit an old rejected proposal, because it already did so before
+     * the database was lost.
+     */
     @Test
     void rebuiltReadModelResubmitsNothing() throws Exception {
         ProposalSubmitted opening = consortium.propose("hospital-a", InMemoryConsortium.opening(CardId.random()));

@@ -19,7 +19,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests to which organizations a hospital discloses leaves of a medical change. */
+/** Tests which organizations can get citations (selected fields with proofs) of a hospital's medical change. */
 class CitationServiceTest extends InMemoryConsortiumTestBase {
     private static final Set<LeafField> CODE = Set.of(LeafField.CODE);
 

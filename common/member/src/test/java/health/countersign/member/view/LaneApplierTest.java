@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Two replicas of a service apply the ledger to one read model. */
+/** Tests two replicas of a service that apply ledger transactions to one shared database. */
 class LaneApplierTest extends InMemoryConsortiumTestBase {
     private static final long FOREVER = Duration.ofDays(1).toMillis();
 

@@ -82,7 +82,10 @@ class ReadModelReadinessTest {
         assertThat(readiness.state()).isEqualTo(State.FILLING);
     }
 
-    /** The initial read of the event log takes long, and other members keep submitting changes meanwhile. */
+    /**
+     * Checks that sealing a batch during the initial read of Kafka is not taken as a sign of a lost audit log. That
+     * read takes long, and other members keep submitting changes meanwhile.
+     */
     @Test
     void sealingDuringInitialSyncIsNotMistakenForLostAuditLog() {
         Future<Void> ready = start();

@@ -32,7 +32,8 @@ class StatusReportTest extends InMemoryConsortiumTestBase {
     }
 
     /**
-     * Returns a timestamp field of each member that has it, as reported the given number of seconds after the proposal.
+     * Builds the status report as of the given number of seconds after the proposal. Returns the given timestamp field
+     * for each member that has it.
      */
     private static Map<String, Instant> members(MemberNode node, int seconds, String field) {
         ProposalReport proposals = new ProposalReport(node.self(), new FindingCatalog(Map.of()));

@@ -20,17 +20,20 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * The declared Kafka ACLs. They list everything that brokers permit, except for brokers and the operator, which are
- * unrestricted. Anything not listed is denied.
+ * The complete list of Kafka ACLs that Countersign needs. Anything not listed is denied, except to brokers and the
+ * operator, which are unrestricted.
  *
- * <p>ACLs apply per topic, so a member could append a record in another member's name. The signature in each record
- * prevents that, not the ACLs.
+ * <p>ACLs apply to whole topics, so they do not stop a member from writing a record in another member's name. The
+ * signature in each record does.
  *
  * @param application the validators' {@code streams.application}, which is the prefix of their groups, transactional
  *     ids and internal topics
  */
 public record AccessPlan(List<Grant> grants, String application) {
-    /** The prefix of all resource names that this plan manages, apart from those of the application. */
+    /**
+     * The name prefix of the Kafka topics, groups and transactional ids that this plan manages. Those of the
+     * validators' Kafka Streams application have their own prefix.
+     */
     static final String PREFIX = "countersign";
 
     public AccessPlan {
@@ -54,8 +57,8 @@ public record AccessPlan(List<Grant> grants, String application) {
     }
 
     /**
-     * Returns the name of the topic, group and transactional id with which an organization's notification service
-     * stores its subscriptions.
+     * Returns the name of the Kafka topic in which an organization's notification service stores its subscriptions. The
+     * service also uses this name as its group id and transactional id.
      */
     public static String subscriptions(String organization) {
         return PREFIX + ".subscriptions." + organization + ".v1";
@@ -74,7 +77,10 @@ public record AccessPlan(List<Grant> grants, String application) {
         };
     }
 
-    /** Returns the topics that the component writes. Members and validators share only the dead letter topic. */
+    /**
+     * Returns the Kafka topics that the component writes. The dead letter topic is the only one that both member
+     * services and validators write.
+     */
     public static Set<Topic> writes(Component component) {
         return switch (component) {
             case MEMBER ->

@@ -16,17 +16,17 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 
 /**
- * Creates the Kafka ACLs of an access plan and removes surplus ones. Brokers keep no record of manually revoked ACLs. A
- * missing ACL is therefore assumed to be revoked if other principals have an equivalent one, and is not granted again
- * automatically.
+ * Brings the brokers' Kafka ACLs in line with an {@link AccessPlan}: creates missing ACLs and removes surplus ones. It
+ * does not restore ACLs that an operator revoked by hand. Brokers keep no record of revocations, so a missing ACL
+ * counts as revoked if other principals have an equivalent one.
  */
 public final class AccessRights {
     /**
-     * The difference between the brokers' ACLs and the plan.
+     * The difference between the brokers' ACLs and the planned ones.
      *
-     * @param missing ACLs that are only in the plan and were never granted
-     * @param revoked ACLs that are only in the plan because they were revoked
-     * @param surplus ACLs on our resources that only the brokers have
+     * @param missing planned ACLs that were never granted
+     * @param revoked planned ACLs that an operator has revoked
+     * @param surplus ACLs on our resources that exist on the brokers, but are not planned
      * @param overlapping ACLs with broader patterns that also match our resources, such as {@code *}; the operator must
      *     review them
      */
@@ -39,7 +39,11 @@ public final class AccessRights {
             overlapping = Set.copyOf(overlapping);
         }
 
-        /** @param restored the organizations whose revoked ACLs are granted again */
+        /**
+         * Compares the brokers' current ACLs with the plan.
+         *
+         * @param restored the organizations whose revoked ACLs count as missing, so that they are granted again
+         */
         static Difference of(AccessPlan plan, Collection<AclBinding> current, Set<String> restored) {
             Set<AclBinding> missing = new HashSet<>(plan.bindings());
             current.forEach(missing::remove);
@@ -76,11 +80,11 @@ public final class AccessRights {
     private AccessRights() {}
 
     /**
-     * Adds the missing ACLs, and then removes allow ACLs on our resources that are not in the plan. It is idempotent
-     * and does not restore revoked ACLs.
+     * Adds the plan's missing ACLs to the brokers, and then removes unplanned ALLOW ACLs on our resources. It is
+     * idempotent. ACLs that an operator revoked are not granted again, except as requested.
      *
-     * @param restored the organizations whose revoked ACLs are restored anyway
-     * @return the difference before the changes
+     * @param restored the organizations whose revoked ACLs are granted again
+     * @return the difference that existed before this call
      */
     public static Future<Difference> apply(Vertx vertx, KafkaSettings operator, AccessPlan plan, Set<String> restored) {
         return KafkaAdmin.with(

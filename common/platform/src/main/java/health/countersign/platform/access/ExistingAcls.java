@@ -9,7 +9,9 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.ResourcePattern;
 
-/** Infers from the brokers' current ACLs which ACLs were granted in the past. */
+/**
+ * Examines the brokers' current Kafka ACLs, to tell ACLs that an operator revoked from those that were never granted.
+ */
 public final class ExistingAcls {
     private final Set<String> principals;
     private final Set<ResourcePattern> resources;
@@ -34,8 +36,8 @@ public final class ExistingAcls {
     }
 
     /**
-     * Returns whether the ACL may date from when the amendments topic was only reserved. At that time, all principals
-     * could describe the topic and do nothing else.
+     * Returns whether the ACL is on the Kafka topic for amendments and grants neither read nor write. Such an ACL may
+     * come from an older release, in which the topic was unused and all principals could only describe it.
      */
     private static boolean isReservation(AclBinding binding) {
         AclOperation operation = binding.entry().operation();
@@ -52,16 +54,17 @@ public final class ExistingAcls {
     }
 
     /**
-     * Returns the organizations that may write amendments. They were considered members when ACLs were last applied.
+     * Returns the organizations that were consortium members when the ACLs were last applied. They are recognized by
+     * their write access to the Kafka topic for amendments.
      */
     public Set<String> members() {
         return amendmentWriters;
     }
 
     /**
-     * Returns whether a missing ACL must have been revoked. All principals get their ACLs at the same time, so a
-     * principal that has none while others have some was locked out. An ACL for a topic that a new version introduces
-     * is not revoked, because no principal has one yet.
+     * Returns whether a missing ACL was revoked, as opposed to never granted. All principals get their ACLs at the same
+     * time. The ACL was therefore revoked if its principal has no ACLs while others do, or if an equivalent resource
+     * still has ACLs. A topic that is new in this release has none yet, so its ACLs do not count as revoked.
      */
     boolean wasRevoked(AclBinding missing) {
         return !principals.isEmpty()
@@ -73,8 +76,8 @@ public final class ExistingAcls {
     }
 
     /**
-     * Returns the resource pattern with the organization's name replaced by a wildcard, because group names contain
-     * their organization's name.
+     * Returns the ACL's resource pattern with the organization's name replaced by a wildcard. This makes the consumer
+     * groups of different organizations comparable.
      */
     private static ResourcePattern genericPattern(AclBinding binding) {
         ResourcePattern pattern = binding.pattern();

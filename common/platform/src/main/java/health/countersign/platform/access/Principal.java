@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 public record Principal(String name, Component component) implements Comparable<Principal> {
     /** The kind of component that a principal represents. Each certificate is for exactly one component. */
     public enum Component {
-        /** An organization's own service, which submits changes, responds to proposals and signs batches. */
+        /** An organization's own service, which submits changes, reviews those of others, and seals batches. */
         MEMBER,
         /** A validator that the organization runs. */
         VALIDATOR,

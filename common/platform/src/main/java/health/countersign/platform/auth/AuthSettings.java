@@ -38,8 +38,9 @@ public record AuthSettings(String audience, Map<String, Issuer> issuers, Optiona
      * @param jwksUri the URL of its public keys, named as in OpenID Connect Discovery
      * @param organizations the organizations for which it may issue tokens; empty for a local issuer that serves all
      * @param organization the only organization for which it issues tokens, regardless of their claims
-     * @param organizationClaim the claim that names the organization, unless the organization is fixed
-     * @param audience the audience of its tokens if it differs from the service's; Entra ID has its own names for APIs
+     * @param organizationClaim the claim that names the organization; ignored if {@code organization} is set
+     * @param audience the audience of its tokens, if it differs from the service's; Microsoft Entra ID has its own
+     *     names for APIs
      * @param maxLifetime the maximum lifetime of its tokens; Entra ID tokens live for 60 to 90 minutes
      * @param smart the details of this issuer that the service publishes to SMART apps
      * @param scopeClaim the only claim from which scopes are read. Entra ID grants {@code scp} per application, so only

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Validates bearer tokens (RFC 7519, signed according to RFC 7515) and identifies their callers. Only the pinned
- * issuer's keys are used; key locations named in a token are ignored. Any doubtful token is rejected.
+ * Validates bearer tokens (RFC 7519, signed according to RFC 7515) and identifies their callers. Only the known keys of
+ * trusted issuers are used; key locations named in a token are ignored. Any doubtful token is rejected.
  */
 public final class Authenticator {
     /** The tolerated clock skew: how far an issuer's clock may be ahead of ours. */
@@ -29,17 +29,24 @@ public final class Authenticator {
     private static final int CACHE_SIZE = 1_000;
 
     /**
-     * An organization's service issues its own tokens, with the organization id plus this suffix as the issuer name.
+     * The suffix of the issuer name in tokens that an organization's service issues itself, as in {@code
+     * hospital-a-service}.
      */
     private static final String SERVICE_SUFFIX = "-service";
 
-    /** The maximum lifetime of a service's own tokens if their issuer is not configured. */
+    /**
+     * The maximum lifetime of a token that another organization's service issued itself. It applies if the settings do
+     * not list that issuer.
+     */
     private static final Duration DEFAULT_MAX_LIFETIME = Duration.ofHours(2);
 
     /** An issuer and its keys. */
     private record TrustedIssuer(Issuer issuer, JwksCache keys) {}
 
-    /** A verified caller. Its token is not checked again before the entry expires, unless the consortium is amended. */
+    /**
+     * A cached result of token verification. It is reused until {@code until}, or until the consortium's version
+     * changes.
+     */
     private record CachedCaller(Caller caller, Instant until, long version) {}
 
     private final String audience;
@@ -58,8 +65,8 @@ public final class Authenticator {
     }
 
     /**
-     * Creates the key cache of an issuer. A key removed from a file is revoked at once. A key that disappears from a
-     * URL is treated as rotated and gets a grace period.
+     * Creates the cache for an issuer's public keys. If the keys come from a file, a removed key is revoked at once. If
+     * they come from a URL, a removed key is assumed to be rotated, and stays valid for the maximum token lifetime.
      */
     private static JwksCache createKeyCache(Vertx vertx, Issuer issuer, InstantSource clock) {
         Duration grace = issuer.jwks().isPresent() ? Duration.ZERO : issuer.maxLifetime();
@@ -82,7 +89,10 @@ public final class Authenticator {
         return Future.all(files).map(authenticator);
     }
 
-    /** Starts accepting the token keys that amendments introduce, and rejecting organizations that have left. */
+    /**
+     * Makes authentication follow changes to the consortium's membership (amendments). It then accepts the token keys
+     * that members publish in amendments, and rejects organizations that have left.
+     */
     public void followAmendments(MemberEndpoints members) {
         endpoints = Optional.of(members);
     }
@@ -128,9 +138,9 @@ public final class Authenticator {
     }
 
     /**
-     * Authenticates a service's own token with keys from an amendment. Returns empty if no amendment has keys for its
-     * issuer. An amendment cannot supply keys for this service's own organization, or override an issuer that also
-     * serves other organizations.
+     * Authenticates a token that another organization's service issued itself, using the keys published in a consortium
+     * amendment. Returns empty if no such keys apply. They never apply to this service's own organization, or to a
+     * configured issuer that also serves other organizations.
      */
     private Optional<Caller> authenticateService(UnverifiedJwt token) {
         String name = token.claim("iss").orElse("");
@@ -159,8 +169,8 @@ public final class Authenticator {
     }
 
     /**
-     * Returns whether another organization has left the consortium. A former member can still read from its own
-     * service.
+     * Returns whether the organization has left the consortium. Always false for this service's own organization, so
+     * that a former member can still read from its own service.
      */
     private boolean hasLeft(OrganizationId organization) {
         return endpoints

@@ -1,6 +1,6 @@
 package health.countersign.platform.auth;
 
-/** The extent of a permission, ordered from no resources to those of all patients. */
+/** The resources to which a token grants a FHIR permission, in increasing order: none, those of one patient, or all. */
 public enum FhirAccess {
     NONE,
 

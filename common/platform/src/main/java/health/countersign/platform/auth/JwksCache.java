@@ -19,24 +19,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches the public keys of one issuer by key id. An unknown key id triggers a single reload that all waiting callers
- * share. Key rotation therefore rejects no caller, and {@link JwksRateLimiter} bounds the load that forged key ids put
- * on the issuer. While the keys cannot be reloaded, the cached ones stay valid.
+ * Caches the public keys of one token issuer by key id. An unknown key id triggers one reload, which all waiting
+ * callers share, so key rotation rejects no caller. {@link JwksRateLimiter} limits the reloads that forged key ids can
+ * cause. If a reload fails, the cached keys stay valid.
  */
 final class JwksCache {
     private static final Logger LOG = LoggerFactory.getLogger(JwksCache.class);
     private static final Pattern ADDRESS = Pattern.compile("https?://.*");
 
     /**
-     * Bounds the wait for the issuer. Requests with an unknown key wait for it, and so do all requests once the keys
-     * are old.
+     * The timeout for fetching the issuer's keys. It is short, because requests wait for the fetch if their key is
+     * unknown or the cache is older than {@code MAX_AGE}.
      */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** The age at which the keys are reloaded in the background. */
     private static final Duration REFRESH_AGE = Duration.ofMinutes(15);
 
-    /** The age at which a request waits for a reload. Keys only get this old after a long idle period. */
+    /**
+     * The cache age beyond which a request waits for the keys to be reloaded. The cache only gets this old after a long
+     * idle period.
+     */
     private static final Duration MAX_AGE = Duration.ofHours(1);
 
     /** A key that the issuer has removed, and the end of its grace period. */
@@ -73,8 +76,8 @@ final class JwksCache {
     }
 
     /**
-     * Succeeds if the last load succeeded. Otherwise loads again and returns that result, to detect when the issuer
-     * recovers.
+     * Checks that the issuer's keys can be loaded. If the last load failed, it loads them again, so that a recovered
+     * issuer is detected.
      */
     Future<Void> available() {
         return failed ? read() : Future.succeededFuture();

@@ -11,7 +11,7 @@ final class JwksRateLimiter {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration BURST_WINDOW = Duration.ofMinutes(1);
 
-    /** The time up to which earlier loads have consumed the budget. */
+    /** The instant up to which past loads have used up the rate limit. Each load advances it by one second. */
     private Instant usedUntil = Instant.MIN;
 
     /** Records one more load and returns how long it must wait. */

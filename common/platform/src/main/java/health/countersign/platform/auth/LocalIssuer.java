@@ -24,8 +24,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Issues tokens on a single machine that has no identity provider. It can issue tokens for every organization whose
- * services pin it. Anyone who reads its key can do the same, so only the owner may have access to the key file.
+ * Issues access tokens on a single machine that has no identity provider. It can issue tokens for any organization
+ * whose services are configured to trust it. Anyone who reads its key can do the same, so only the file's owner may
+ * have access to the key file.
  */
 public final class LocalIssuer {
     static final Duration TOKEN_LIFETIME = Duration.ofMinutes(10);

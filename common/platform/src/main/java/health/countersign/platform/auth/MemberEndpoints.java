@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks what the amendments in force declare about the members' services: their URLs, their token signing keys, and
- * which organizations have left. This class is thread-safe.
+ * Tracks the members' service URLs and token signing keys, and which organizations have left. The data comes from the
+ * amendments (updates to the consortium document) that are in force. Thread-safe.
  */
 public final class MemberEndpoints {
     private static final Set<String> SCHEMES = Set.of("http", "https");
@@ -30,7 +30,7 @@ public final class MemberEndpoints {
     private long version = 1;
 
     /**
-     * Creates a view of the epoch in force.
+     * Creates a registry that always reflects the current epoch.
      *
      * @param self the organization that runs this service
      */
@@ -76,8 +76,8 @@ public final class MemberEndpoints {
     }
 
     /**
-     * Applies the address and the keys independently, so that stolen token keys do not stay valid because an address is
-     * missing.
+     * Stores a member's new service URL and token keys from an amendment. Each is applied even if the other is invalid,
+     * so that a bad URL cannot keep stolen keys valid.
      */
     private void applyContact(Amendment amendment, Contact contact) {
         Optional<URI> address = address(contact.service());
@@ -90,8 +90,7 @@ public final class MemberEndpoints {
                     .addKeyValue("organization", contact.organization())
                     .addKeyValue("address", address.isPresent() ? "applied" : "ignored")
                     .addKeyValue("tokenKeys", found.isPresent() ? "applied" : "ignored")
-                    .log("ignored a missing or invalid service URL or token key set in an amendment;"
-                            + " the previous value stays in use");
+                    .log("ignored a member's missing or invalid service URL or token keys in a" + " consortium amendment; the previous value stays in use");
         }
     }
 

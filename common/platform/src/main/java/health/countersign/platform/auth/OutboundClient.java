@@ -37,7 +37,10 @@ public final class OutboundClient {
         this.client = new BoundedClient(vertx, settings.timeout(), maxBytes);
     }
 
-    /** Returns whether the organization has not left and its service URL is known from the settings or an amendment. */
+    /**
+     * Returns whether the organization can be called: it has not left the consortium, and its service URL is known. The
+     * URL comes from the settings or from a consortium amendment.
+     */
     public boolean hasEndpoint(OrganizationId organization) {
         return address(organization).isPresent() && !endpoints.hasLeft(organization);
     }
@@ -85,7 +88,7 @@ public final class OutboundClient {
 
     private Future<String> token(OrganizationId service) {
         return tokens.tokenFor(service)
-                .recover(failure -> failed("cannot get an access token for that organization's service", failure));
+                .recover(failure -> failed("cannot get an access token to call another organization's service", failure));
     }
 
     private void onStatus(OrganizationId service, int status) {

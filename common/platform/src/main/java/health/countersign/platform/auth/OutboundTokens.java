@@ -50,7 +50,7 @@ public final class OutboundTokens {
     }
 
     /**
-     * Creates a token source that follows amendments.
+     * Creates a token provider that switches to a new signing key when a consortium amendment rotates it.
      *
      * @param scope the scope of every token
      */
@@ -64,7 +64,10 @@ public final class OutboundTokens {
                 scope);
     }
 
-    /** Creates a token source for a program that ignores amendments and only calls its own organization's service. */
+    /**
+     * Creates a token provider for a program that only calls its own organization's service. It always uses the
+     * configured credentials, and ignores key rotations in consortium amendments.
+     */
     public OutboundTokens(
             Vertx vertx, OutboundSettings settings, OrganizationId self, InstantSource clock, String scope) {
         this(vertx, settings, Optional.empty(), self, clock, scope);
@@ -86,12 +89,14 @@ public final class OutboundTokens {
         this.client = new BoundedClient(vertx, settings.timeout(), LIMITS.bytes());
     }
 
-    /** Returns a token for this organization's service. Concurrent callers share one token request. */
+    /**
+     * Returns an access token for calling the given organization's service. Concurrent callers share one token request.
+     */
     public Future<String> tokenFor(OrganizationId service) {
         long inForce = endpoints.map(MemberEndpoints::version).orElse(0L);
         if (version != inForce) {
             version = inForce;
-            cache.clear(); // the amendment may have rotated the key
+            cache.clear(); // The new consortium version may have rotated the signing key.
         }
         Instant now = clock.instant();
         CachedToken last = cache.get(service);
@@ -127,8 +132,9 @@ public final class OutboundTokens {
     }
 
     /**
-     * Returns the issuer whose key the amendments name, or else the one with the configured key. Rotated keys are
-     * stored next to the configured key file, in files whose names start with its name.
+     * Returns the local token issuer with this organization's current key. That is the key published in the
+     * consortium's amendments, or else the configured key. Rotated keys are stored next to the configured key file, and
+     * their file names start with its name.
      */
     private LocalIssuer issuer(OutboundSettings.Local local) throws IOException {
         Set<String> keyIds = endpoints

@@ -6,14 +6,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The sign-in configuration of a web page, as its script {@code access.js} reads it. */
+/**
+ * The OAuth sign-in configuration that the service sends to its web pages, where the script {@code access.js} reads it.
+ */
 public record PageSignIn(
         URI authorize, URI token, String client, String scope, Optional<URI> endSession, Duration idleTimeout) {
     private static final String OPENID = "openid";
 
     /**
-     * Returns the sign-in configuration, or empty if no issuer has a client for this service's pages. Users must then
-     * supply a token themselves.
+     * Returns the sign-in configuration, or empty if no token issuer has an OAuth client for this service's web pages.
+     * Users must then supply a token themselves.
      */
     public static Optional<PageSignIn> of(Optional<SmartConfiguration> configuration) {
         return configuration
@@ -28,7 +30,10 @@ public record PageSignIn(
                                 smart.pageIdleTimeout())));
     }
 
-    /** Adds {@code openid} if the page ends the provider's session, because providers identify it by an ID token. */
+    /**
+     * Returns the OAuth scopes that the web page requests. Adds {@code openid} if signing out also ends the identity
+     * provider's session, because that requires an ID token.
+     */
     private static String scopeOf(SmartSettings smart) {
         boolean hasOpenId = List.of(smart.pageScope().split(" ", -1)).contains(OPENID);
         return smart.endSessionEndpoint().isEmpty() || hasOpenId ? smart.pageScope() : OPENID + " " + smart.pageScope();

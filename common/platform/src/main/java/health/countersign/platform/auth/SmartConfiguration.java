@@ -32,7 +32,7 @@ public record SmartConfiguration(String issuer, Optional<URI> jwksUri, SmartSett
                 .findFirst();
     }
 
-    /** Returns the members of the JSON document. */
+    /** Returns the fields of the JSON document, by name. */
     public Map<String, Object> document() {
         Map<String, Object> members = new LinkedHashMap<>();
         TreeSet<String> capabilities = new TreeSet<>(OWN_CAPABILITIES);

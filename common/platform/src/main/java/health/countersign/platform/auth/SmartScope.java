@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
  */
 record SmartScope(FhirAccess access, String type, Set<Permission> permissions) {
     /**
-     * Permission letters are optional, but their order is fixed. Scopes with a query part are not accepted; see the
-     * documentation.
+     * The syntax of a SMART scope. Each permission letter is optional, but their order is fixed. Scopes with a query
+     * part do not match.
      */
     private static final Pattern SYNTAX =
             Pattern.compile("(patient|user|system)/(\\*|[A-Z][A-Za-z]*)\\.(read|write|\\*|(?=[cruds])c?r?u?d?s?)");
@@ -44,7 +44,9 @@ record SmartScope(FhirAccess access, String type, Set<Permission> permissions) {
         };
     }
 
-    /** Returns the access that this scope alone grants to a resource type, or to all types ({@code *}). */
+    /**
+     * Returns the access that this scope alone grants for an operation on a resource type, or on all types ({@code *}).
+     */
     FhirAccess access(Permission permission, String requestedType) {
         return permissions.contains(permission) && (type.equals(ANY) || type.equals(requestedType))
                 ? access

@@ -29,16 +29,16 @@ record UnverifiedJwt(JWSObject jws, Map<String, Object> claims) {
             Set.of(new JOSEObjectType("at+jwt"), new JOSEObjectType("application/at+jwt"));
 
     /**
-     * The claims in which Keycloak and Cognito state the kind of token. The next constant has their values for access
-     * tokens.
+     * The names of the claims in which Keycloak and Cognito state the kind of token. {@link #ACCESS_KINDS} has the
+     * values that mean an access token.
      */
     private static final List<String> KIND_CLAIMS = List.of("typ", "token_use");
 
     private static final Set<String> ACCESS_KINDS = Set.of("Bearer", "DPoP", "access");
 
     /**
-     * Claims that only ID and logout tokens have. Older Keycloak versions put a nonce in all tokens, but also state
-     * their kind.
+     * The claims that only ID tokens and logout tokens have. Older Keycloak versions also put a nonce in access tokens,
+     * but the {@code typ} claim identifies those.
      */
     private static final Set<String> LOGIN_CLAIMS = Set.of("nonce", "at_hash", "c_hash", "s_hash", "events");
 
@@ -76,8 +76,8 @@ record UnverifiedJwt(JWSObject jws, Map<String, Object> claims) {
     }
 
     /**
-     * Returns whether the part is canonical base64url. The library skips invalid characters, so a different spelling of
-     * a token would otherwise be equally valid.
+     * Returns whether a part of a JWT is canonical base64url. The JOSE library skips invalid characters, so without
+     * this check one token would have several valid spellings.
      */
     private static boolean isCanonical(Base64URL part) {
         return !part.toString().isEmpty() && Base64URL.encode(part.decode()).equals(part);
@@ -110,7 +110,8 @@ record UnverifiedJwt(JWSObject jws, Map<String, Object> claims) {
         if (kind.isPresent()) {
             return ACCESS_KINDS.contains(kind.get());
         }
-        // Accept azp only from Entra ID, because other providers also put it in ID tokens.
+        // Treat the azp claim as a sign of an access token only for Entra ID. Other providers also put azp in ID
+        // tokens.
         boolean byEntra = claims.keySet().containsAll(Set.of("azp", "tid"));
         return Collections.disjoint(claims.keySet(), LOGIN_CLAIMS)
                 && (byEntra || !Collections.disjoint(claims.keySet(), ACCESS_CLAIMS));

@@ -54,10 +54,10 @@ public final class BoundedClient {
     }
 
     /**
-     * Streams a large response to the reader, which must limit its size. This method only limits idle time. Fails
-     * unless the status is 200.
+     * Streams a large response body to the reader. Fails unless the status is 200. This method limits only the idle
+     * time, so the reader must limit the size.
      *
-     * @param status receives the response status, whatever its value
+     * @param status a callback that receives the HTTP status code, even if it is not 200
      */
     public Future<Void> download(
             String uri,

@@ -27,7 +27,7 @@ public record ApiResponse(int status, Map<String, String> headers, Buffer body) 
     public Future<Void> send(RoutingContext context) {
         HttpServerResponse response = context.response();
         if (response.headWritten() || response.ended() || response.closed()) {
-            // The request already got a timeout response, or the caller has disconnected.
+            // Send nothing: the request already got a timeout response, or the caller has disconnected.
             return Future.succeededFuture();
         }
         response.setStatusCode(status);

@@ -66,7 +66,7 @@ public record BearerAuthHandler(Authenticator authenticator) implements Handler<
                     "The identity provider that issued the token cannot be reached. Try again later.");
         }
         return reason == TokenException.Reason.LEFT
-                ? Problems.forbidden("The token's organization has left the consortium.")
+                ? Problems.forbidden("The organization in the access token is no longer a member of the consortium.")
                 : Problems.unauthenticated();
     }
 

@@ -32,8 +32,8 @@ final class ConnectionLimiter {
     }
 
     /**
-     * Marks the start of a request. The timer for the next request starts when this one ends. During shutdown, the
-     * response closes the connection.
+     * Stops the connection's idle timer while this request runs, and restarts the timer when the request ends. During
+     * shutdown, adds {@code Connection: close} to the response.
      */
     static void begin(RoutingContext request) {
         ConnectionState state = pipeline(request.request().connection()).get(ConnectionState.class);

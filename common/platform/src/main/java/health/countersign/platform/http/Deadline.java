@@ -3,7 +3,7 @@ package health.countersign.platform.http;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 
-/** The time limit for responding to a request. */
+/** Sets and cancels the timer that limits how long the server may take to respond to a request. */
 final class Deadline {
     private static final String KEY = Deadline.class.getName();
 

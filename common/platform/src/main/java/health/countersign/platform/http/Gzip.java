@@ -16,12 +16,17 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** Supports {@code Content-Encoding: gzip} for the endpoints that opt in. */
+/**
+ * Compresses responses and decompresses request bodies ({@code Content-Encoding: gzip}) for the endpoints that opt in.
+ */
 public final class Gzip {
-    /** Smaller bodies fit into one packet without compression. */
+    /** The minimum size of a response body that is compressed. Smaller bodies fit into one packet anyway. */
     private static final int MIN_BYTES = 1_024;
 
-    /** The JDK's reader recurses once for each empty gzip member. */
+    /**
+     * The maximum number of consecutive empty members (concatenated parts) in a gzip stream. The JDK's reader recurses
+     * once for each, so too many would overflow the stack.
+     */
     private static final int MAX_EMPTY_MEMBERS = 100;
 
     private static final String ENCODING = "content-encoding";
@@ -73,10 +78,10 @@ public final class Gzip {
     }
 
     /**
-     * Returns a supplier of the decompressed request body, to be called on a worker thread. The supplier fails with 400
-     * if the body is corrupt, and with 413 as soon as it exceeds the limit for uncompressed bodies.
+     * Returns a supplier that decompresses the request body. Call the supplier on a worker thread. It fails with 400 if
+     * the body is corrupt, and with 413 as soon as the output exceeds the body size limit.
      *
-     * @throws ProblemException with status 415 for other encodings
+     * @throws ProblemException with status 415 for encodings other than gzip
      */
     public static Supplier<byte[]> body(RoutingContext context) {
         byte[] sent = JsonBody.bytes(context);
@@ -106,7 +111,10 @@ public final class Gzip {
         }
     }
 
-    /** Reads all gzip members of a body, but limits the number of empty ones. */
+    /**
+     * A stream that reads all members (concatenated parts) of a gzip body, but limits the number of consecutive empty
+     * ones.
+     */
     private static final class MultiMemberStream extends GZIPInputStream {
         private int empty;
 

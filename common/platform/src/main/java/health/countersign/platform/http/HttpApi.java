@@ -36,17 +36,24 @@ public final class HttpApi {
     private static final Pattern INVALID_ESCAPE = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
     /**
-     * The limit for the request line, and separately for all headers together. A cursor for 256 lanes fits into either.
+     * The size limit for the request line, and separately for all headers together. It leaves room for an event stream
+     * cursor (a subscriber's resume position) that covers 256 lanes.
      */
     static final int MAX_HEAD_BYTES = 24 * 1024;
 
-    /** Higher than the number of streams that a service has. Each connection uses about ten kilobytes. */
+    /**
+     * The maximum number of open connections per server. It exceeds the number of event streams that a service serves.
+     * Each connection uses about ten kilobytes.
+     */
     private static final int MAX_CONNECTIONS = 4_000;
 
     /** How long the remainder of an unwanted request body is read and discarded. */
     private static final long DISCARD_MILLIS = 5_000;
 
-    /** A process has 30 s to shut down, and needs part of that time for more than finishing its requests. */
+    /**
+     * How long shutdown waits for requests in flight. A process has 30 s to shut down, and needs the rest for other
+     * cleanup.
+     */
     private static final long STOP_SECONDS = 20;
 
     /** The routing context key of the request's problem formatter. */
@@ -65,8 +72,8 @@ public final class HttpApi {
     private HttpApi() {}
 
     /**
-     * Creates a router to which a service adds its routes. Route failures become problem responses: {@code
-     * context.fail(problem.exception())}.
+     * Creates a router to which a service adds its routes. A route can call {@code context.fail(problem.exception())}
+     * to send an RFC 9457 error response.
      */
     public static Router router(Vertx vertx, HttpSettings settings) {
         return router(vertx, settings, Map.of(), () -> Future.succeededFuture(List.of()));
@@ -90,7 +97,7 @@ public final class HttpApi {
     public enum Body {
         /** Buffered in full, up to the configured limit. */
         USUAL,
-        /** Buffered in full, with a higher limit that fits the configured size after base64 encoding. */
+        /** Buffered in full. The size limit is raised by half, to allow for the overhead of base64 encoding. */
         BASE64,
         /** Not buffered. The route receives a paused request and must limit its size. */
         STREAM
@@ -238,7 +245,8 @@ public final class HttpApi {
                     .log("a request failed with an internal error");
         }
         Supplier<Future<List<String>>> outages = context.get(OUTAGES);
-        // Under overload, checking every dependency for each rejected request would add to the load.
+        // Skip the dependency health checks if the service is overloaded. Running them for each rejected request would
+        // add to the load.
         boolean overloaded = problem.code().equals("too-many-changes");
         if (outages != null && !overloaded && (problem.status() == 503 || problem.status() == 504)) {
             outages.get().onSuccess(parts -> respond(context, problem.withCauses(parts)));
@@ -247,7 +255,10 @@ public final class HttpApi {
         }
     }
 
-    /** Returns a problem that names the limit that the body exceeded, because Vert.x does not report it. */
+    /**
+     * Returns an error that names the size limit that the request body exceeded, or empty for other failures. The error
+     * from Vert.x does not name the limit.
+     */
     private static Optional<Problem> limitProblem(RoutingContext context) {
         if (context.failure() == null && context.statusCode() == 413) {
             return Optional.of(Problems.bodyTooLarge("The request body", bodyLimit(context))

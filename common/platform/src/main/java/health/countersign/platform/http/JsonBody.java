@@ -14,7 +14,7 @@ import java.util.Locale;
  * instead.
  */
 public final class JsonBody {
-    /** Longer bodies are parsed on a worker thread. */
+    /** The body size from which parsing moves to a worker thread. */
     private static final int OFFLOAD_BYTES = 64 * 1024;
 
     private JsonBody() {}

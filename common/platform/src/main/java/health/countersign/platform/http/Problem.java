@@ -25,7 +25,7 @@ public record Problem(
         List<RequestViolation> violations,
         boolean retryable,
         Map<String, Object> members) {
-    /** The standard format of RFC 9457. */
+    /** The formatter that renders a problem as {@code application/problem+json} (RFC 9457). */
     static final ProblemFormatter FORMATTER = new ProblemFormatter() {
         @Override
         public String contentType() {
@@ -68,7 +68,10 @@ public record Problem(
         return new Problem(status, code, title, detail, violations, true, members);
     }
 
-    /** Returns a copy whose detail starts with these causes, skipping those that it already contains. */
+    /**
+     * Returns a copy whose detail text starts with the given causes. Causes that the detail already mentions are not
+     * repeated.
+     */
     public Problem withCauses(List<String> causes) {
         String fullDetail = Stream.concat(causes.stream().filter(cause -> !detail.contains(cause)), Stream.of(detail))
                 .collect(Collectors.joining(" "));

@@ -1,6 +1,8 @@
 package health.countersign.platform.http;
 
-/** Carries a problem to the central handler that turns it into a response. */
+/**
+ * Carries a {@link Problem} (an RFC 9457 error) to the router's failure handler, which sends it as the HTTP response.
+ */
 public final class ProblemException extends RuntimeException {
     private final transient Problem problem;
 

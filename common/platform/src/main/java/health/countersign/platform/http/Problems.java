@@ -9,7 +9,7 @@ import health.countersign.platform.log.RecordTooLargeException;
 import io.vertx.ext.web.handler.HttpException;
 import java.util.List;
 
-/** Factory for the problems that all services share. */
+/** Factory for the HTTP error responses (RFC 9457 problems) that all services share. */
 public final class Problems {
     private Problems() {}
 
@@ -29,7 +29,7 @@ public final class Problems {
         return new ProblemException(403, "forbidden", "Forbidden", detail);
     }
 
-    /** Creates a 404 problem. It also covers resources whose existence the caller may not learn. */
+    /** Creates a 404 error. Also use it for a resource that exists but must stay hidden from the caller. */
     public static ProblemException notFound() {
         return new ProblemException(
                 404, "not-found", "Not found", "The resource does not exist, or you are not allowed to see it.");
@@ -114,7 +114,7 @@ public final class Problems {
                         "Not acceptable",
                         "This endpoint cannot return any of the media types in the Accept header.");
             case 408 ->
-                new ProblemException(408, "too-slow", "Request timeout", "The request was not received in time.")
+                new ProblemException(408, "too-slow", "Request timeout", "The server did not receive the complete request in time. Send it again.")
                         .asRetryable();
             case 413 -> tooLarge("The request body is too large.");
             case 414, 431 ->
@@ -130,7 +130,7 @@ public final class Problems {
                         "unsupported-media-type",
                         "Unsupported media type",
                         "The Content-Type must be application/json.");
-            case 503 -> unavailable("Try again later.");
+            case 503 -> unavailable("The service is temporarily unavailable. Try again later.");
             case 504 -> timeout();
             default -> internal().exception();
         };

@@ -6,7 +6,7 @@ import java.util.Set;
 
 /** Parses the {@code X-Purpose-Of-Use} header, which states why a caller reads a patient's data. */
 public final class PurposeOfUse {
-    /** The placeholder for a purpose given as free text. */
+    /** The code that is reported instead of a purpose given as free text. */
     private static final String OTHER = "other";
 
     private static final int MAX_LENGTH = 200;
@@ -39,8 +39,8 @@ public final class PurposeOfUse {
     }
 
     /**
-     * Returns only the code of a purpose, for disclosure to others. Free text is dropped because it may identify a
-     * person.
+     * Returns the HL7 code in a purpose of use, or {@code other} if it has none. The result is safe to disclose: free
+     * text is dropped, because it may identify a person.
      */
     public static String code(String purpose) {
         int end = purpose.indexOf(':');

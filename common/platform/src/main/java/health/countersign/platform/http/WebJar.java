@@ -7,7 +7,10 @@ import org.apache.commons.io.function.Uncheck;
 
 /** A browser library that is a Maven dependency, and is therefore listed in the bill of materials. */
 public final class WebJar {
-    /** Defines what a CommonJS script expects, and hides Node's {@code process} so that it requires no other module. */
+    /**
+     * The code that is prepended to a CommonJS script to run it in a browser. It defines {@code module} and {@code
+     * global}. It also hides Node's {@code process}, so that the script loads no other module.
+     */
     private static final String COMMON_JS_PROLOGUE =
             "const module = { exports: {} }, global = {}, process = undefined;\n";
 

@@ -18,8 +18,9 @@ public record AccessDenial(String sentence) {
     private static final int MAX_CAUSE_DEPTH = 10;
 
     /**
-     * Returns the denial behind a Kafka client failure, if there is one. A client that cannot authenticate often sees
-     * only a timeout, so a timeout is also treated as a denial if the certificate has expired.
+     * Returns the access denial that caused a Kafka client failure, or empty if the cause is something else. A timeout
+     * is treated as a denial if the client certificate has expired, because a rejected client often sees only a
+     * timeout.
      */
     public static Optional<AccessDenial> of(Throwable failure, KafkaSettings settings) {
         Optional<AuthenticationException> unauthenticated = findCause(failure, AuthenticationException.class);

@@ -23,16 +23,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Kafka consumer that combines records arriving at about the same time into one poll. Each poll has a fixed cost for
- * the reader, and a broker answers a fetch as soon as one record arrives. After an idle period the consumer lingers
- * only briefly, since organizations respond at about the same time. Under load it waits until the poll interval has
- * elapsed.
+ * A Kafka consumer that combines records arriving at about the same time into one poll. This saves work, because each
+ * poll has a fixed cost and a broker responds as soon as one record arrives. After an idle period, the consumer waits
+ * only briefly for more records, since organizations respond at about the same time. Under load, it waits until the
+ * poll interval has elapsed.
  */
 public class BatchingConsumer<K, V> extends KafkaConsumer<K, V> {
     private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
     /**
-     * Timeouts of the follow-up polls: one for the fetch that has already completed, and one for records that arrived
-     * after it.
+     * The timeouts of the two extra polls that add records to a batch. The first collects a fetch that has already
+     * completed. The second collects records that arrived after that fetch.
      */
     private static final List<Duration> FOLLOW_UP_TIMEOUTS = List.of(Duration.ZERO, Duration.ofMillis(2));
 
@@ -167,7 +167,10 @@ public class BatchingConsumer<K, V> extends KafkaConsumer<K, V> {
         next.keySet().removeAll(partitions);
     }
 
-    /** Handles rebalances, which can also happen while records are being buffered. */
+    /**
+     * A rebalance listener that discards the buffered records of revoked or lost partitions, and then calls the
+     * caller's listener.
+     */
     private final class BufferResetListener implements ConsumerRebalanceListener {
         private final ConsumerRebalanceListener listener;
 

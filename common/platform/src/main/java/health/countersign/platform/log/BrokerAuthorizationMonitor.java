@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class BrokerAuthorizationMonitor {
     /**
-     * A denied client retries within a second, so access is assumed to be restored after this long without a denial.
+     * How long access is reported as denied after the last denial. A denied client retries within a second, so a longer
+     * silence means that access is restored.
      */
     private static final Duration DENIAL_TTL = Duration.ofSeconds(10);
 
@@ -34,7 +35,10 @@ public final class BrokerAuthorizationMonitor {
         last = Optional.empty();
     }
 
-    /** Records a failure and returns whether it was a denial. Denials are logged here. */
+    /**
+     * Records a failed Kafka request, and returns whether the brokers denied access. This method logs denials, so the
+     * caller need not.
+     */
     public synchronized boolean recordFailure(Throwable failure) {
         Optional<AccessDenial> denial = AccessDenial.of(failure, settings);
         denial.ifPresent(this::recordDenial);

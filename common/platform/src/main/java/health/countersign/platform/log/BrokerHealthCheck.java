@@ -9,14 +9,17 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 
 /**
- * Checks whether Kafka is available, which consumers do not report because they just wait. It uses an admin client that
- * is created on the first check, since most single-machine processes are never checked. The result of the last append
- * also matters, because one surviving broker out of three responds but accepts no records.
+ * Checks whether Kafka is available. Consumers cannot report an outage, because they just wait. The check also fails if
+ * the last append failed, because one surviving broker out of three responds but accepts no records. The admin client
+ * is created on the first check, since most single-machine processes are never checked.
  */
 final class BrokerHealthCheck {
     private static final int TIMEOUT_MILLIS = 1_500;
 
-    /** A failed append is retried, and fails again within this time if the cause persists. */
+    /**
+     * How long the health check keeps failing after a failed append. If the cause persists, the retry of that append
+     * fails within this time.
+     */
     private static final long FAILURE_TTL_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final Vertx vertx;
@@ -41,8 +44,8 @@ final class BrokerHealthCheck {
     }
 
     /**
-     * Estimates the current time of the broker that accepted the last record. The result is far in the past if there
-     * was none.
+     * Estimates the current time on the broker that accepted the last record. Returns a time far in the past if no
+     * record has been accepted yet.
      */
     synchronized Instant brokerTime() {
         return appended.plusNanos(System.nanoTime() - appendedAt);

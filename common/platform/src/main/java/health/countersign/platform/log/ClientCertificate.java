@@ -29,7 +29,9 @@ public record ClientCertificate(String subject, Instant expires, String location
         try (DefaultSslEngineFactory stores = new DefaultSslEngineFactory()) {
             stores.configure(new AbstractConfig(definition, settings.common(), false).values());
             return of(stores.keystore(), settings.common());
-        } catch (KafkaException unreadable) { // also covers invalid settings, which the Kafka clients report themselves
+        } catch (KafkaException unreadable) {
+            // Treat the certificate as absent. This also covers invalid TLS settings, which the Kafka clients report
+            // themselves.
             return Optional.empty();
         }
     }

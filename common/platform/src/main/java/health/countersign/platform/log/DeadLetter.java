@@ -7,15 +7,16 @@ import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 
 /**
- * The entry in {@link Topic#DEAD_LETTERS} for a record that cannot be processed. It is truncated to fit the topic,
- * because a rejected dead letter would be retried forever and block its lane.
+ * A copy of an unprocessable Kafka record, for {@link Topic#DEAD_LETTERS}. The copy is truncated to fit that topic's
+ * size limit. If Kafka rejected it, the write would be retried forever and block the lane.
  */
 public final class DeadLetter {
-    /**
-     * Larger than any value that our producers write. Larger values are truncated to this size and kept as evidence.
-     */
+    /** The size to which a dead letter's value is truncated. It exceeds any value that our own producers write. */
     public static final int MAX_VALUE_BYTES = 1024 * 1024;
-    /** Longer keys are omitted. Our keys name an organization, a card or a lane. */
+    /**
+     * The maximum size of a record key in a dead letter; longer keys are omitted. Valid keys are short, because they
+     * name an organization, a card or a lane.
+     */
     static final int MAX_KEY_BYTES = 1024;
 
     private static final int MAX_REASON_CHARACTERS = 1024;

@@ -79,7 +79,7 @@ public final class EventCodec {
             } catch (MalformedException e) {
                 return new FetchedRecord.Decoded(value, "record-malformed " + e.pointer());
             } catch (RuntimeException | StackOverflowError e) {
-                // no failure of any kind may block the following records
+                // Report any other failure as an unreadable record, so that it cannot block the following records.
                 return new FetchedRecord.Decoded(
                         value, "record-unreadable " + e.getClass().getSimpleName());
             }

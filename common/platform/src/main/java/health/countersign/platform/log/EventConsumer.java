@@ -46,7 +46,10 @@ public final class EventConsumer {
     private long queriedAt = System.nanoTime() - QUERY_INTERVAL.toNanos();
     /** The offsets that the whole group had committed at the last query. */
     private Future<Map<TopicPartition, OffsetAndMetadata>> done = Future.succeededFuture(Map.of());
-    /** Set once the final commit is over. Written on the Vert.x context and read by the Kafka consumer thread. */
+    /**
+     * Whether the final offset commit has finished. Written on the Vert.x context and read by the Kafka consumer
+     * thread.
+     */
     private volatile boolean leaving;
 
     EventConsumer(
@@ -109,16 +112,16 @@ public final class EventConsumer {
     }
 
     /**
-     * Returns whether another member has committed up to the end offset. Only the validators' topic can end with a
-     * transaction marker that readers never see, so any commit suffices there.
+     * Returns whether another consumer in the group has committed offsets up to the end offset. In the outcomes topic,
+     * any committed offset is enough, because that topic can end with a transaction marker that consumers never see.
      */
     private static boolean isDoneByOthers(TopicLane lane, long end, OffsetAndMetadata done) {
         return done != null && (done.offset() >= end || lane.topic() == Topic.OUTCOMES);
     }
 
     /**
-     * Queries the group's offsets with an admin client. Vert.x would call a method that the Kafka consumer no longer
-     * has, and never complete.
+     * Queries the group's committed offsets with an admin client. The equivalent Vert.x call never completes, because
+     * it uses a method that the Kafka consumer no longer has.
      */
     private Future<Map<TopicPartition, OffsetAndMetadata>> groupOffsets() {
         long now = System.nanoTime();
@@ -149,8 +152,8 @@ public final class EventConsumer {
     }
 
     /**
-     * Commits if the commit interval has elapsed. Call it only between polls: lanes can be reassigned during a poll,
-     * and a commit queued behind it would rewind their new owner.
+     * Commits offsets if the commit interval has elapsed. Call this only between polls. A poll can reassign a lane, and
+     * a commit queued behind that poll would rewind the lane's new owner.
      */
     private Future<Void> commitIfDue() {
         long now = System.nanoTime();
@@ -173,8 +176,9 @@ public final class EventConsumer {
     }
 
     /**
-     * Performs the final commit. Commits fail during a rebalance, so this polls until one succeeds or time runs out.
-     * Lanes that are revoked during these polls have their offsets committed.
+     * Commits offsets for the last time before the consumer closes. Commits fail during a rebalance, so this method
+     * polls and retries until one succeeds or time runs out. If a poll revokes a lane, the rebalance listener commits
+     * that lane's offset.
      */
     private Future<Void> finalCommit(long startNanos) {
         return commit(dispatcher.lanes()).recover(failure -> {
@@ -197,8 +201,8 @@ public final class EventConsumer {
     }
 
     /**
-     * Runs on the Kafka consumer thread during a poll. Lanes are released only after their work has finished and is
-     * committed.
+     * A rebalance listener that gives up a revoked lane only after its handler has finished and its offsets are
+     * committed. It runs on the Kafka consumer thread during a poll.
      */
     private final class RebalanceListener implements ConsumerRebalanceListener {
         @Override
@@ -219,7 +223,7 @@ public final class EventConsumer {
                 }
             } catch (TimeoutException e) {
                 LOG.atWarn()
-                        .log("a handler timed out during a rebalance; another consumer will process its records again");
+                        .log("a record handler did not finish in time during a Kafka rebalance;" + " another consumer will process its records again");
             } catch (ExecutionException e) {
                 throw new IllegalStateException("failed to release revoked partitions", e.getCause());
             } catch (InterruptedException e) {

@@ -29,7 +29,10 @@ public final class EventLog {
     /** The maximum size of an encoded record value. Larger content must be sent as an attachment. */
     public static final int MAX_RECORD_BYTES = 900 * 1024;
 
-    /** The topics whose records also carry the sender's time, because the broker's clock alone must not decide. */
+    /**
+     * The topics whose records get a header with the sender's time, so that decisions about a change do not depend on
+     * the broker's clock alone.
+     */
     private static final Set<String> SENDER_TIMED_TOPICS = Set.of(Topic.PROPOSALS.wire(), Topic.ANSWERS.wire());
 
     private final Vertx vertx;
@@ -42,10 +45,10 @@ public final class EventLog {
     private final Supplier<Future<Void>> closing;
 
     /**
-     * Creates a log on existing clients.
+     * Creates an event log that uses existing Kafka clients.
      *
-     * @param fetchCache the fetch cache that all logs of this process share, if any
-     * @param closing releases the producer
+     * @param fetchCache the cache of recent records that all event logs of this process share, if any
+     * @param closing the action that releases the producer when the log is closed
      */
     EventLog(
             Vertx vertx,
@@ -87,8 +90,8 @@ public final class EventLog {
     }
 
     /**
-     * Estimates the current time of the broker that accepted this log's last record. The result is far in the past if
-     * there was none.
+     * Estimates the current time on the broker that accepted this log's last record. Returns a time far in the past if
+     * no record has been accepted yet.
      */
     public Instant brokerTime() {
         return brokers.brokerTime();
@@ -163,8 +166,8 @@ public final class EventLog {
     }
 
     /**
-     * Returns a view of this log for optional work, whose failures do not affect this log's {@link #available} check.
-     * The view is closed together with this log.
+     * Returns a second event log that shares this log's producer, for optional work. Its failures do not affect this
+     * log's {@link #available} check. Closing this log also closes the shared producer.
      */
     public EventLog optionalView() {
         return new EventLog(vertx, settings, metrics, producer, fetchCache, Future::succeededFuture);
@@ -180,7 +183,10 @@ public final class EventLog {
         return Topics.allows(vertx, settings, topic, Set.of(AclOperation.READ));
     }
 
-    /** Returns each lane's first offset that was appended after this time, or its end offset if there is none. */
+    /**
+     * Returns, for each lane, the offset of the first record appended after the given time. If a lane has no such
+     * record, returns its end offset.
+     */
     public Future<Map<TopicLane, Long>> offsetsAfter(Set<TopicLane> lanes, Instant time) {
         return query(stream -> EventReader.offsetsAfter(stream, lanes, time));
     }
@@ -258,7 +264,7 @@ public final class EventLog {
         });
     }
 
-    /** Runs work on the given context. Readers use the caller's context, or their own if the caller has none. */
+    /** Runs asynchronous work on the given Vert.x context and returns its result. */
     static <T> Future<T> runOn(Context context, Supplier<Future<T>> work) {
         Promise<T> promise = Promise.promise();
         context.runOnContext(

@@ -67,7 +67,8 @@ public final class EventLogs {
     }
 
     /**
-     * Releases the shared clients. If other logs still use them, they stay open and deliver this log's pending appends.
+     * Releases one event log's hold on the shared Kafka clients. The last release closes them. Until then they stay
+     * open and still deliver that log's pending appends.
      */
     private synchronized Future<Void> release(ClientKey clientKey) {
         SharedClients clients = open.get(clientKey);

@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends records in call order, using an idempotent producer that waits for all replicas. The Kafka producer blocks
- * while it has no broker metadata, so it is called from a dedicated thread. It also never recovers if authentication
- * fails before it has a producer id, so it is replaced after an authentication failure.
+ * Sends records to Kafka in call order, using an idempotent producer that waits for all replicas. Sends run on a
+ * dedicated thread, because the Kafka producer blocks while it has no broker metadata. After an authentication failure
+ * the producer is replaced, because one that fails before it has a producer id never recovers.
  */
 final class EventProducer {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
@@ -69,8 +69,8 @@ final class EventProducer {
     }
 
     /**
-     * Sends a record unless it has already been queued for the whole delivery timeout. Otherwise each queued record
-     * would block for that long again.
+     * Sends a record, or fails it at once if it has already waited in the queue for the whole delivery timeout. Without
+     * this check, each queued record would block for another full timeout.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the callback receives the same result
     private void send(ProducerRecord<String, byte[]> record, long enqueuedAt, Callback callback) {

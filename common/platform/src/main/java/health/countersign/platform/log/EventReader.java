@@ -26,7 +26,10 @@ public final class EventReader {
     private final KafkaReadStream<String, FetchedRecord.Decoded> stream;
     private final RecordConsumer kafka;
     private final PartitionDispatcher dispatcher;
-    /** The end offsets at startup of the lanes that have not reached them yet. */
+    /**
+     * The offset that each lane must reach to be caught up: its end offset when the reader started. A lane is removed
+     * once it gets there.
+     */
     private final Map<TopicLane, Long> catchUpTargets = new HashMap<>();
 
     private final Promise<Void> caughtUp = Promise.promise();
@@ -64,9 +67,9 @@ public final class EventReader {
     }
 
     /**
-     * Registers a listener that receives a time and the lanes in which all records readable at that time have been
-     * handled. It is called after each poll, at least once per second. The result is computed without querying Kafka,
-     * so it is wrong for a lane whose broker does not respond.
+     * Registers a progress listener, which is called after each poll and at least once per second. It receives a time
+     * and the lanes that were fully processed as of that time. Kafka is not queried for this, so a lane whose broker
+     * does not respond may wrongly appear fully processed.
      */
     public void onProgress(BiConsumer<Set<TopicLane>, Instant> listener) {
         progressListener = Optional.of(listener);
@@ -88,14 +91,17 @@ public final class EventReader {
         return TopicLane.filter(ends, (lane, end) -> dispatcher.reached(lane.partition(), end));
     }
 
-    /** Stops waiting for a lane's records from this offset on, because the log was truncated. */
+    /**
+     * Lowers the offset that a lane must reach to be caught up, because Kafka lost the lane's records from the given
+     * offset on.
+     */
     void onTruncated(TopicLane lane, long from) {
         catchUpTargets.computeIfPresent(lane, (same, end) -> Math.min(end, from));
     }
 
     /**
-     * Returns a future that succeeds when the reader is closed. It fails with {@link PositionsLostException} if the log
-     * has lost the next records.
+     * Returns a future that succeeds when the reader is closed. It fails with {@link PositionsLostException} if Kafka
+     * has deleted records that the reader has not read yet.
      */
     public Future<Void> ended() {
         return ended.future();

@@ -66,7 +66,7 @@ record FetchedRecord(
         return new LoggedEvents(position, appendTime, content.events);
     }
 
-    /** Returns the bytes of the value plus the characters of the key, since either can be large. */
+    /** Returns the approximate size of the record: the bytes of its value plus the characters of its key. */
     int size() {
         return content.bytes.length + (key == null ? 0 : key.length());
     }

@@ -9,8 +9,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaFuture;
 
 /**
- * Wraps Kafka's admin client and delivers results on a Vert.x context. The Vert.x admin client cannot leave the
- * replication factor to the brokers.
+ * Wraps Kafka's admin client and delivers results on a Vert.x context. The Vert.x admin client is not used, because it
+ * cannot create a topic with the brokers' default replication factor.
  */
 public record KafkaAdmin(Admin client, Context context) {
     /** Opens an admin client, which the caller must close. */

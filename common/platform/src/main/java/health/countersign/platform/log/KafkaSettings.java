@@ -75,7 +75,9 @@ public record KafkaSettings(
         return replication > 0 ? Optional.of(Math.max(1, replication - 1)) : Optional.empty();
     }
 
-    /** Returns a copy whose Kafka client properties for transport and authentication are replaced by these. */
+    /**
+     * Returns a copy that connects with the given transport and authentication properties instead of the current ones.
+     */
     public KafkaSettings as(Map<String, String> transport) {
         Map<String, Secret> secret = new HashMap<>();
         transport.forEach((name, value) -> secret.put(name, new Secret(value)));
@@ -108,13 +110,13 @@ public record KafkaSettings(
         Map<String, Object> config = common();
         config.put("acks", "all");
         config.put("enable.idempotence", true);
-        // With more requests in flight, a first batch that hits a leaderless partition is overtaken by the second. The
-        // broker accepts the second because the producer is new to it, and the first then stays out of order until it
-        // times out.
+        // Allow only one request in flight. Otherwise the second batch can overtake a first batch that hit a leaderless
+        // partition. The broker accepts the second batch, because it does not know the producer yet. It then rejects
+        // the first as out of order until the send times out.
         config.put("max.in.flight.requests.per.connection", 1);
         config.put("linger.ms", linger.toMillis());
         config.put("batch.size", 128 * 1024);
-        // Topics are uncompressed, so that readers can bound the memory that a record needs.
+        // Disable compression, so that readers can bound the memory that a record needs.
         config.put("compression.type", "none");
         config.put("max.request.size", MAX_MESSAGE_BYTES);
         config.put("max.block.ms", deliveryTimeout.toMillis());

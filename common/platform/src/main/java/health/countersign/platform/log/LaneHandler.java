@@ -10,9 +10,9 @@ import io.vertx.core.Future;
 @FunctionalInterface
 public interface LaneHandler {
     /**
-     * Processes a batch and succeeds once the work is durable. After a failure the outcome is unknown, so the batch is
-     * retried indefinitely with exponential backoff. A {@link PoisonException} marks one record as unprocessable: it
-     * goes to the dead-letter topic, and the rest of the batch is retried.
+     * Processes a batch of Kafka records. The future must succeed only once the work is durable. After a failure, the
+     * batch is retried indefinitely with exponential backoff. Fail with {@link PoisonException} to send one record to
+     * the dead-letter topic and retry only the rest.
      */
     Future<Void> handle(RecordBatch batch);
 
@@ -21,6 +21,6 @@ public interface LaneHandler {
      * their offsets. Producers of the lost records may have to send them again.
      */
     default void onTruncated(TopicLane lane, long from) {
-        // Most handlers simply continue with the new records.
+        // Do nothing by default: most handlers simply continue with the records written after the truncation.
     }
 }

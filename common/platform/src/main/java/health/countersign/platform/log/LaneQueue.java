@@ -6,9 +6,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The queue of one lane's unprocessed records. The reader bounds it by pausing the lane when it is full. All lanes of a
- * reader share a fixed byte budget equally, because there may be hundreds of lanes and a decoded record needs several
- * times its encoded size.
+ * The queue of one lane's unprocessed Kafka records. The reader pauses the lane while this queue is full. All lanes of
+ * a reader get equal shares of one fixed byte budget. This bounds memory, since there may be hundreds of lanes and
+ * decoding multiplies a record's size.
  */
 final class LaneQueue {
     private static final int MAX_RECORDS = 2_000;

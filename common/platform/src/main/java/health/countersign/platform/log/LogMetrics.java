@@ -18,8 +18,8 @@ final class LogMetrics {
     }
 
     /**
-     * Registers a reader's meters up front. An alert would miss the first event of a counter that only appears with
-     * that event.
+     * Registers a reader's meters at zero before any record is read. If a counter first appeared with the value 1,
+     * alerts would miss that increment.
      */
     void register(String reader, Collection<Topic> topics) {
         for (Topic topic : topics) {
@@ -31,8 +31,8 @@ final class LogMetrics {
     }
 
     /**
-     * Counts handled records and records the delay of the oldest, measured from its broker append time to the local
-     * time.
+     * Counts handled Kafka records. Also measures the processing delay: the time from the broker's append of the oldest
+     * record until now.
      */
     void recordHandled(String reader, TopicLane lane, int records, Instant oldest) {
         Duration delay = Duration.between(oldest, clock.instant());

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls Kafka, dispatches the records to per-lane workers, and pauses a lane whose queue is full. Fetching continues
- * while handlers run, because a paused partition would have to wait for a fetch that excludes it to complete. Confined
- * to one Vert.x context.
+ * Polls Kafka and dispatches the records to one worker per lane. A lane is paused only while its queue is full, not
+ * whenever its handler runs. Pausing is costly, because a resumed partition must wait for the current fetch to
+ * complete. Confined to one Vert.x context.
  */
 final class PartitionDispatcher {
     /** The poll timeout, which is also the longest that a commit, pause or resume has to wait. */
@@ -88,8 +88,9 @@ final class PartitionDispatcher {
     }
 
     /**
-     * Returns whether all records before this offset are handled. A lane can end with transaction markers that readers
-     * never see, in which case the consumer's position decides.
+     * Returns whether all records of a partition before the given offset are handled. If the partition's worker is
+     * idle, this also checks the consumer's position, because a partition can end with transaction markers that are
+     * never delivered.
      */
     Future<Boolean> reached(TopicPartition partition, long end) {
         boolean done = end

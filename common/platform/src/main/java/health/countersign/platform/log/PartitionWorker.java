@@ -39,8 +39,8 @@ final class PartitionWorker {
     }
 
     /**
-     * The maximum is low, because the recovery from a long outage, such as of a database, can go unnoticed for one full
-     * delay.
+     * The delays between retries of a failed batch. The maximum is low, so that processing resumes soon after a long
+     * outage, such as of a database, has ended.
      */
     private static final Backoff BACKOFF_MILLIS = Backoff.doubling(100, 3_200);
 

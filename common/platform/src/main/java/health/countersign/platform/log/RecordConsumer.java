@@ -20,19 +20,20 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * A Kafka consumer for our records. A group without a valid offset for a lane starts at the lane's oldest record. An
- * {@code Error} during a poll, such as running out of memory, is escalated. Vert.x would swallow it, so the poll would
- * never complete and the reader would stall silently.
+ * A Kafka consumer that decodes records into events. If its group has no valid offset for a lane, it starts at the
+ * lane's oldest record. It passes an {@code Error} during a poll, such as running out of memory, to the uncaught
+ * exception handler. Vert.x would swallow the error, and the reader would stall silently.
  */
 class RecordConsumer extends BatchingConsumer<String, FetchedRecord.Decoded> {
     /**
-     * Kafka's default timeouts of 60 and 30 seconds are longer than a shutdown may take while no broker is available.
+     * The timeout for committing offsets. Kafka's defaults (60 s to commit, 30 s to close) would delay shutdown too
+     * long while no broker is available.
      */
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
-    /** The lanes that were read to their end by a poll that started at this time. */
+    /** The lanes that one poll read to their end, and the time at which that poll started. */
     record CaughtUpLanes(Set<TopicPartition> lanes, Instant time) {}
 
     private final boolean inGroup;
@@ -91,7 +92,8 @@ class RecordConsumer extends BatchingConsumer<String, FetchedRecord.Decoded> {
     }
 
     /**
-     * Returns whether the lane had no lag at the last fetch. It must not throw, or the poll's records would be lost.
+     * Returns whether the lane had no consumer lag at the last fetch, or false if the lag is unknown. Never throws,
+     * because an exception would lose the records of the current poll.
      */
     boolean isAtEnd(TopicPartition lane) {
         try {

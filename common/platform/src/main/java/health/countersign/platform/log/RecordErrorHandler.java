@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs and counts failing records. A consumer group sends an unprocessable record to {@link Topic#DEAD_LETTERS} as a
- * {@link DeadLetter}. A standalone reader just skips it, because the groups have already done that. Record bytes are
- * never logged.
+ * Logs and counts Kafka records that fail, without logging their content. In a consumer group, an unprocessable record
+ * is copied to {@link Topic#DEAD_LETTERS} as a {@link DeadLetter}. A reader without a group only skips the record,
+ * because the consumer groups already copy it.
  */
 record RecordErrorHandler(String reader, LogMetrics metrics, Optional<EventLog> deadLetters) {
     private static final Logger LOG = LoggerFactory.getLogger(RecordErrorHandler.class);
@@ -21,7 +21,7 @@ record RecordErrorHandler(String reader, LogMetrics metrics, Optional<EventLog> 
                 .addKeyValue("reader", reader)
                 .addKeyValue("position", position)
                 .addKeyValue("reason", DeadLetter.truncate(reason))
-                .log("skipped a record that cannot be processed");
+                .log("skipped a Kafka record that cannot be processed");
         return deadLetters
                 .map(log -> log.send(toDeadLetter(record, reason)).<Void>mapEmpty())
                 .orElseGet(Future::succeededFuture)
@@ -35,7 +35,7 @@ record RecordErrorHandler(String reader, LogMetrics metrics, Optional<EventLog> 
                 .addKeyValue("lane", lane)
                 .addKeyValue("failures", failures)
                 .setCause(failure)
-                .log("a handler failed; retrying the same records");
+                .log("failed to process a batch of Kafka records; retrying the batch");
     }
 
     void onHandled(TopicLane lane, List<FetchedRecord> batch) {

@@ -5,7 +5,7 @@ public final class RecordTooLargeException extends RuntimeException {
     private final int size;
 
     public RecordTooLargeException(int size) {
-        super("a record of %d bytes exceeds the limit of %d bytes".formatted(size, EventLog.MAX_RECORD_BYTES));
+        super("a Kafka record of %d bytes exceeds the limit of %d bytes".formatted(size, EventLog.MAX_RECORD_BYTES));
         this.size = size;
     }
 

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Kafka's default TLS, except that new connections pick up a renewed certificate. Kafka clients otherwise read theirs
- * only once. The class is public because Kafka instantiates it by name.
+ * An SSL engine factory that works like Kafka's default, except that new connections pick up a renewed certificate.
+ * Kafka clients otherwise read their certificate only once. The class is public because Kafka instantiates it by name.
  */
 public final class ReloadingSslEngineFactory implements SslEngineFactory {
     private static final Logger LOG = LoggerFactory.getLogger(ReloadingSslEngineFactory.class);
@@ -63,8 +63,8 @@ public final class ReloadingSslEngineFactory implements SslEngineFactory {
     }
 
     /**
-     * Reloads the certificates if they have changed. A partly written file or a mismatched key and certificate leaves
-     * the old ones in use for now.
+     * Reloads the certificates if their files have changed. Keeps the old certificates if a file is only partly
+     * written, or if the key and certificate do not match.
      */
     private synchronized DefaultSslEngineFactory refresh() {
         if (current.shouldBeRebuilt(Collections.unmodifiableMap(settings))) {

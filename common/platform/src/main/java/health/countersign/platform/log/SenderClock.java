@@ -7,8 +7,8 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 
 /**
- * The Kafka header that carries the sender's time in epoch milliseconds. It is needed because brokers overwrite the
- * producer's timestamp. Earlier versions neither write nor read it.
+ * Reads and writes the Kafka header that carries the sender's time in milliseconds since 1970. The header is needed
+ * because brokers overwrite the producer's timestamp. Earlier Countersign versions neither write nor read it.
  */
 public final class SenderClock {
     private static final String NAME = "sent";

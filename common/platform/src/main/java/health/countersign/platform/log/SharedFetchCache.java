@@ -24,20 +24,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches and decodes the newest records once for all consumers of this process. It runs only while there are at least
- * two consumers. It holds a window of each lane, and consumers fetch older records themselves. This class is
- * thread-safe.
+ * Fetches and decodes the newest Kafka records once for all consumers of this process. It caches a range of recent
+ * offsets for each lane; consumers fetch older records themselves. It runs only while there are at least two consumers.
+ * This class is thread-safe.
  */
 final class SharedFetchCache {
     private static final Logger LOG = LoggerFactory.getLogger(SharedFetchCache.class);
     private static final int MIN_CONSUMERS = 2;
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-    /** The budget in encoded bytes. Decoded records need several times as much memory. */
+    /**
+     * The maximum total size of the cached records, in encoded bytes. Decoded records need several times as much
+     * memory.
+     */
     private static final long TOTAL_BYTES = 16L * 1024 * 1024;
     /**
-     * Records are evicted after one to two such periods. A consumer that has not read them by then must fetch them
-     * itself.
+     * The interval between evictions. A record stays cached for one to two intervals; after that, a consumer must fetch
+     * it from Kafka itself.
      */
     private static final long RETENTION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -72,7 +75,7 @@ final class SharedFetchCache {
             next = end;
         }
 
-        /** Evicts the records that were already present at the previous call. */
+        /** Evicts the records that were already cached when this method was last called. */
         void evictExpired() {
             while (!records.isEmpty() && records.peek().offset() < old) {
                 evictOldest();
@@ -171,8 +174,8 @@ final class SharedFetchCache {
     }
 
     /**
-     * Returns whether the fetch thread is still needed. If not, marks it as stopped under the same lock, so that the
-     * next consumer starts a new one.
+     * Returns whether the fetch thread is still needed, which requires at least two consumers. If not, marks the thread
+     * as stopped under the same lock, so that a later subscription starts a new thread.
      */
     private synchronized boolean isNeeded() {
         if (consumers.size() < MIN_CONSUMERS) {

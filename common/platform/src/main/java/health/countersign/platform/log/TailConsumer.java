@@ -18,13 +18,16 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /**
- * A Kafka consumer that takes the newest records from the process-wide cache and fetches only older ones itself. Its
- * group sees no difference, because lanes served from the cache are merely paused.
+ * A Kafka consumer that takes the newest records from the process-wide cache and fetches only older ones from Kafka. It
+ * pauses the partitions that the cache serves but keeps them assigned, so its consumer group is unaffected.
  */
 final class TailConsumer extends RecordConsumer {
-    /** The maximum time between real polls. Without them the consumer would notice a rebalance late. */
+    /**
+     * The maximum time between polls of Kafka while records come from the cache. Without these polls, the consumer
+     * would notice a rebalance late.
+     */
     private static final Duration MAX_POLL_GAP = Duration.ofMillis(500);
-    /** How long a real fetch may delay the lanes that are served from the cache. */
+    /** The timeout of a fetch from Kafka, which limits how long the lanes served from the cache have to wait. */
     private static final Duration FETCH_TIMEOUT = Duration.ofMillis(50);
 
     private final SharedFetchCache cache;

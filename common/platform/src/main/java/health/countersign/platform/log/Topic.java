@@ -29,37 +29,48 @@ import java.util.Set;
 
 /** All Kafka topics, in the order in which a change passes through them. Each has one partition per lane. */
 public enum Topic {
-    /** Proposed changes: headers, author signatures, ciphertexts and wraps. */
+    /** The topic for proposed changes: their headers, author signatures, encrypted content and wraps. */
     PROPOSALS("proposals", Retention.FOREVER),
-    /** Approvals, refusals and ticks. Decisions use their append time as the clock. */
+    /**
+     * The topic for approvals and refusals of changes, and for clock ticks that advance an idle lane's time. The
+     * broker's append time is the clock for deciding changes.
+     */
     ANSWERS("answers", Retention.FOR_A_WHILE),
-    /** Drafted and assembled batches. */
+    /**
+     * The topic for batches of changes: first unsigned, for members to seal, and then as assembled ledger transactions.
+     */
     BATCHES("batches", Retention.FOR_A_WHILE),
-    /** Batch signatures, objections, and requests for an epoch. */
+    /** The topic for seals on batches, objections to invalid batches, and requests to start a new epoch. */
     SEALS("seals", Retention.FOR_A_WHILE),
-    /** The outcome of each change, with references to its evidence. */
+    /**
+     * The topic for the outcome of each change, such as committed, rejected or expired, with references to the evidence
+     * for it.
+     */
     OUTCOMES("outcomes", Retention.FOR_A_WHILE),
     /**
-     * Amendments with their signatures, and confirmations that members have seen their epochs. Uses only the first
-     * partition.
+     * The topic for signed amendments (new versions of the consortium's members and policies). Members also confirm
+     * here that they have seen an amendment's epoch on the ledger. Only the first partition is used.
      */
     CONSORTIUM("consortium", Retention.FOREVER),
     /**
-     * Reserved and unused, because records that are retained forever cannot be erased. Readers get missing keys from
-     * {@link #KEYS}.
+     * A reserved topic that is not used, because keys in a topic with unlimited retention could not be erased. Readers
+     * get missing keys from {@link #KEYS} instead.
      */
     WRAPS("wraps", Retention.FOREVER),
-    /** Records that could not be processed, with their original bytes and the reason. */
+    /** The topic for records that could not be processed, with their original bytes and the reason. */
     DEAD_LETTERS("dead-letters", Retention.FOREVER),
-    /** Reserved. Each notification service keeps its subscriptions in a topic of its own. */
+    /** A reserved topic that is not used. Each notification service stores its subscriptions in a topic of its own. */
     SUBSCRIPTIONS("subscriptions", Retention.LATEST),
-    /** Keys and contents for readers that lack them, keyed by card, section and reader. Also holds erasure receipts. */
+    /**
+     * The topic that delivers decryption keys and change content to organizations that lack them, keyed by card,
+     * section and recipient. It also holds confirmations that data was erased.
+     */
     KEYS("keys", Retention.LATEST);
 
     /** How long a topic keeps its records. */
     public enum Retention {
         FOREVER,
-        /** For the time set in {@link KafkaSettings#retention()}. */
+        /** Records are retained for the time set in {@link KafkaSettings#retention()}. */
         FOR_A_WHILE,
         /** Compacted to the latest record of each key. */
         LATEST
@@ -82,7 +93,10 @@ public enum Topic {
         return retention;
     }
 
-    /** Returns whether services can run without this topic, as they did before it was introduced. */
+    /**
+     * Returns whether services can run without this topic. This is true only for {@link #KEYS}, which earlier versions
+     * did not have.
+     */
     public boolean isOptional() {
         return this == KEYS;
     }

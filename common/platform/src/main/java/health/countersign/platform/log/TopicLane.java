@@ -19,7 +19,10 @@ public record TopicLane(Topic topic, int lane) {
         return new Position(topic, lane, offset);
     }
 
-    /** Returns whether an event is valid in this lane. An event that names another lane was copied from there. */
+    /**
+     * Returns whether an event belongs in this lane: it states either this lane's number or none. An event with another
+     * lane's number was copied from that lane and is invalid here.
+     */
     public boolean accepts(Event event) {
         OptionalInt stated = event.statedLane();
         return stated.isEmpty() || stated.getAsInt() == lane;

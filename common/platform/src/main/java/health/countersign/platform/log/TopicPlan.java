@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 public record TopicPlan(Topic topic, int partitions, Optional<Integer> replicas, Map<String, String> config) {
     private static final String MIN_ISR = "min.insync.replicas";
     /**
-     * The properties on which ordering, time, size and safety depend. Operators may change the retention, but not
-     * these.
+     * The topic properties that must have exactly the planned value, because record order, timestamps, size limits and
+     * durability depend on them. Retention is not among them, so operators may change it.
      */
     private static final List<String> FIXED = List.of("message.timestamp.type", "max.message.bytes", "cleanup.policy");
 
@@ -44,7 +44,7 @@ public record TopicPlan(Topic topic, int partitions, Optional<Integer> replicas,
         config.put("max.message.bytes", String.valueOf(KafkaSettings.MAX_MESSAGE_BYTES));
         config.put("cleanup.policy", topic.retention() == Topic.Retention.LATEST ? "compact" : "delete");
         boolean bounded = topic.retention() == Topic.Retention.FOR_A_WHILE;
-        // A few compressed bytes can expand to more than a reader's memory.
+        // Disable compression, because a few compressed bytes can expand to more than a reader's memory.
         config.put(COMPRESSION, "uncompressed");
         config.put(RETAINED_BYTES, "-1");
         config.put("retention.ms", bounded ? String.valueOf(settings.retention().toMillis()) : "-1");
@@ -80,8 +80,8 @@ public record TopicPlan(Topic topic, int partitions, Optional<Integer> replicas,
     }
 
     /**
-     * Returns the properties to set on an existing topic because an earlier version or the brokers' defaults left them
-     * unsuitable. Services can use the topic without them.
+     * Returns the properties that should be corrected on an existing topic, with their new values. An earlier version
+     * or the brokers' defaults may have set other values. Services can still use the topic without these corrections.
      *
      * @param found the topic's effective configuration, by Kafka property name
      */

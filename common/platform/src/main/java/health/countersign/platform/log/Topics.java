@@ -47,12 +47,12 @@ public final class Topics {
     }
 
     /**
-     * Creates every {@link Topic} with one partition per lane and broker append time. Existing topics are checked, and
-     * properties that an earlier version or the brokers' defaults left unsuitable are updated. Several processes may do
-     * this concurrently. A client that may not create topics only checks them and warns about pending updates.
+     * Creates every {@link Topic} with one partition per lane and with broker timestamps. Checks existing topics, and
+     * corrects their compression and size-based retention if needed. Several processes may call this concurrently. A
+     * client that may not create topics only checks them, and logs a warning if corrections are needed.
      *
-     * @return a future that fails with {@link IllegalStateException} naming every topic and property that differs, or
-     *     every missing topic that this client may not create
+     * @return a future that fails with {@link IllegalStateException} if topics are misconfigured, or are missing and
+     *     cannot be created; the message names each topic and property
      */
     public static Future<Void> create(Vertx vertx, KafkaSettings settings, int lanes) {
         return KafkaAdmin.with(vertx, settings, admin -> {
@@ -116,7 +116,10 @@ public final class Topics {
         });
     }
 
-    /** Continues if only optional topics are missing. The code that uses them reports which features are disabled. */
+    /**
+     * Removes the missing topics from the list of topics to check, or fails if any of them is required. The code that
+     * uses an optional topic reports which features are disabled.
+     */
     private Future<Void> without(List<TopicPlan> missing) {
         if (!missing.stream().allMatch(topic -> topic.topic().isOptional())) {
             return Future.failedFuture(forbidden(missing));
@@ -127,9 +130,7 @@ public final class Topics {
 
     private static IllegalStateException forbidden(List<TopicPlan> missing) {
         return new IllegalStateException(
-                "Kafka topics are missing or not visible to this client, which is not authorized to create them: "
-                        + missing.stream().map(topic -> topic.topic().wire()).collect(Collectors.joining(", "))
-                        + "; the consortium's operator must run './countersign topics create --rights'");
+                "Kafka topics are missing or not visible to this client: " + missing.stream().map(topic -> topic.topic().wire()).collect(Collectors.joining(", ")) + ". This client may not create them; ask the consortium's operator to run './countersign" + " topics create --rights'");
     }
 
     private Future<Void> createdByAnyone(KafkaFuture<Void> creation) {
@@ -172,7 +173,7 @@ public final class Topics {
                             return partitions(found).allMatch(partition -> partition.leader() != null)
                                     ? requireNone(mismatches(found, byName::get))
                                             .compose(v -> amend(byName::get))
-                                    : Future.failedFuture(new LeaderNotAvailableException("a partition has no leader"));
+                                    : Future.failedFuture(new LeaderNotAvailableException("a Kafka partition has no leader yet"));
                         }));
     }
 
@@ -201,8 +202,8 @@ public final class Topics {
     }
 
     /**
-     * Applies pending configuration updates. A failure is only logged, because earlier versions also ran with such
-     * topics.
+     * Corrects the configuration of existing topics where needed. A failure is only logged, because services also work
+     * with the uncorrected topics.
      */
     private Future<Void> amend(Function<String, Config> configs) {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();

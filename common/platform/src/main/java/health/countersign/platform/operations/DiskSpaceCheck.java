@@ -9,7 +9,7 @@ import java.nio.file.Path;
 
 /** Checks the free space on the disk that holds a directory. */
 final class DiskSpaceCheck {
-    /** Below this much free space, the next write may fail. */
+    /** The free space below which the disk is reported as full, because the next write may fail. */
     private static final long MIN_FREE_BYTES = 16_000_000;
 
     private final Vertx vertx;

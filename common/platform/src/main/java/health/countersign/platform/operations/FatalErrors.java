@@ -35,8 +35,8 @@ public final class FatalErrors {
     }
 
     /**
-     * Passes an error that a library would swallow to the uncaught exception handler. Returns if that handler does not
-     * halt the process.
+     * Passes an error to the thread's uncaught exception handler, for use where a library would swallow it. This method
+     * returns normally unless that handler halts the process.
      */
     public static void escalate(Error error) {
         Thread thread = Thread.currentThread();

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The health checks of the named components on which a process depends. If a required component is down, the process is
- * not ready. If another one is down, the process continues in a degraded state and reports this to operators and
+ * The health checks of the components on which a process depends. If a required component is down, the process is not
+ * ready. If an optional component is down, the process continues in a degraded state and reports this to operators and
  * callers.
  */
 public final class Health {
@@ -82,12 +82,18 @@ public final class Health {
         return add(name, new Component(true, outage, check));
     }
 
-    /** Adds a component without which the process stays ready and can serve most callers. */
+    /**
+     * Adds an optional component. While it is unavailable, the process reports the outage but stays ready, because it
+     * can still serve most callers.
+     */
     public Health addOptional(String name, String outage, Supplier<Future<Void>> check) {
         return add(name, new Component(false, outage, check));
     }
 
-    /** Adds a component that is reported only to operators, because it never delays a caller. */
+    /**
+     * Adds a component whose outage is shown only in health checks and metrics. API callers are not told, because the
+     * component never delays a request.
+     */
     public Health addInformational(String name, Supplier<Future<Void>> check) {
         return add(name, new Component(false, "", check));
     }

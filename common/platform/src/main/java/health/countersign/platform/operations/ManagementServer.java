@@ -66,8 +66,8 @@ public final class ManagementServer {
     }
 
     /**
-     * Returns the version and the supported protocol features. The version is unknown unless the classes are loaded
-     * from a jar.
+     * Returns the software version and the protocol features that it supports. The version is {@code unknown} unless
+     * the classes are loaded from a jar.
      */
     private static JsonObject version() {
         String version = ManagementServer.class.getPackage().getImplementationVersion();

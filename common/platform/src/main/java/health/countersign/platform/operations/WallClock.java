@@ -7,7 +7,8 @@ public final class WallClock {
     private WallClock() {}
 
     /**
-     * Returns the system clock. Use it for tokens, delays and the like; ordering and decisions must never depend on it.
+     * Returns the system clock. Use it for token expiry, delays and the like. The order and outcome of changes must
+     * never depend on it.
      */
     public static InstantSource system() {
         return InstantSource.system();

@@ -18,8 +18,8 @@ public final class SecretFile {
     private SecretFile() {}
 
     /**
-     * Returns whether only the owner has access to the file. If root owns it and this process is not root, it may also
-     * be group-readable, as with a mounted Kubernetes Secret.
+     * Returns whether only the file's owner has access to it. One exception supports mounted Kubernetes Secrets: a file
+     * owned by root may be group-readable if this process does not run as root.
      */
     public static boolean isPrivate(Path file) throws IOException {
         return !POSIX || isPrivate(Files.getPosixFilePermissions(file), isOwnedByRoot(file) && !isRunningAsRoot());

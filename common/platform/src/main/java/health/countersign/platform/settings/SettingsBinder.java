@@ -23,7 +23,10 @@ import java.util.regex.Pattern;
  * first.
  */
 final class SettingsBinder {
-    /** Matches the start of a message that continues a sentence whose subject is the key. */
+    /**
+     * Matches a validation message that starts with a verb, such as "must be positive". The setting's key is prepended
+     * to such a message as its subject.
+     */
     private static final Pattern LEADING_VERB = Pattern.compile("(?:must|has|can|allows|lists|requires) ");
 
     private final SettingsSource source;
@@ -110,8 +113,8 @@ final class SettingsBinder {
     }
 
     /**
-     * Binds an optional setting. An empty inner {@code Optional} means that it is absent, and an empty outer one that
-     * it is invalid.
+     * Binds an optional setting. Returns {@code Optional.of(Optional.empty())} if the setting is absent, and {@code
+     * Optional.empty()} if it is invalid.
      */
     private Optional<Object> optional(Type type, SettingKey key) {
         boolean scalar = type instanceof Class<?> plain && ScalarConverters.supports(plain);

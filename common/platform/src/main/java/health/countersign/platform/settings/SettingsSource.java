@@ -47,7 +47,10 @@ final class SettingsSource {
         known.add(Settings.FILE_VARIABLE);
     }
 
-    /** Returns the key's value from the environment and marks the variable as known. */
+    /**
+     * Returns the key's value from the environment. Also records the variable's name, so that it is not reported as
+     * unknown.
+     */
     Optional<String> variable(SettingKey key) {
         known.add(key.variable());
         return Optional.ofNullable(environment.get(key.variable())).filter(value -> !value.isBlank());
@@ -70,7 +73,8 @@ final class SettingsSource {
     }
 
     /**
-     * Returns the key of the setting that names a secret's file. Marks it as known, even if the secret is set directly.
+     * Returns the key {@code <key>-file}, which names the file that holds a secret. Also records that key, so that it
+     * is never reported as unknown, even if the secret is set directly.
      */
     SettingKey secretFileKey(SettingKey key) {
         SettingKey fileKey = key.suffixed(FILE_SUFFIX);
@@ -84,7 +88,7 @@ final class SettingsSource {
         try {
             return folder.resolve(path).toString();
         } catch (InvalidPathException e) {
-            return path; // the conversion to a Path reports the error
+            return path; // Return the invalid path unchanged; converting it to a Path later reports the error.
         }
     }
 
@@ -97,7 +101,7 @@ final class SettingsSource {
         return node;
     }
 
-    /** Returns the child names that the file has under this key. */
+    /** Returns the names of the keys that are nested directly under this key in the settings file. */
     List<String> names(SettingKey key) {
         List<String> names = new ArrayList<>();
         node(key).fieldNames().forEachRemaining(names::add);
@@ -105,7 +109,8 @@ final class SettingsSource {
     }
 
     /**
-     * Returns the names of the secrets that the file has under this key, whether inline or as the path of another file.
+     * Returns the names of the secrets under this key in the settings file. A secret given as {@code <name>-file} is
+     * listed without that suffix.
      */
     Set<String> secretNames(SettingKey key) {
         return names(key).stream()

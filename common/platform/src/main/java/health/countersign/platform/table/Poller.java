@@ -50,7 +50,7 @@ final class Poller {
                 consumer.close(CloseOptions.timeout(CLOSE_TIMEOUT));
             }
             context.runOnContext(v -> ended.complete());
-        } catch (RuntimeException failure) { // top-level handler of this thread
+        } catch (RuntimeException failure) { // Report any failure of the polling thread through the ended() future.
             context.runOnContext(v -> ended.fail(failure));
         }
     }

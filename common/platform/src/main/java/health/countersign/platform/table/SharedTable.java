@@ -24,12 +24,16 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * One replica's in-memory copy of a key-value table. The topic, consumer group and transactional id all use the table's
- * name. The group elects the leader, and the transactional id fences former leaders. After any failure the copy is
- * unusable: close it and open a new one. Confined to the context that opened it.
+ * One replica's in-memory copy of a key-value table that is stored in a compacted Kafka topic. A consumer group elects
+ * one replica as leader, and a transactional id fences former leaders. The topic, the group and the transactional id
+ * all use the table's name. After any failure, close this copy and open a new one. Confined to the Vert.x context that
+ * opened it.
  */
 public final class SharedTable {
-    /** The transaction timeout, which bounds how long a dead leader's open transaction hides later writes. */
+    /**
+     * The Kafka transaction timeout. If a leader crashes during a transaction, readers see no newer writes for up to
+     * this long.
+     */
     private static final int TX_TIMEOUT_MILLIS = 15_000;
 
     private static final long READ_SECONDS = 120;
@@ -97,8 +101,8 @@ public final class SharedTable {
     }
 
     /**
-     * Joins the leader election. The replica that is assigned the partition is the leader. This consumer reads no
-     * records.
+     * Joins the consumer group that elects the leader: the replica that is assigned the topic's only partition. This
+     * consumer reads no records.
      */
     private void joinElection(KafkaConsumer<String, byte[]> kafka) {
         kafka.subscribe(List.of(topic.name()), new ConsumerRebalanceListener() {
@@ -113,7 +117,7 @@ public final class SharedTable {
             @Override
             public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
                 if (partitions.contains(topic.partition())) {
-                    context.runOnContext(v -> fail(new IllegalStateException("this replica is no longer the leader")));
+                    context.runOnContext(v -> fail(new IllegalStateException("this service replica is no longer the leader that writes to the shared Kafka table")));
                 }
             }
         });
@@ -182,7 +186,7 @@ public final class SharedTable {
 
     /** Closes the table and leaves the group, so that another replica becomes the leader immediately. */
     public Future<Void> close() {
-        fail(new IllegalStateException("the table is closed"));
+        fail(new IllegalStateException("the shared Kafka table is closed"));
         return Future.join(pollers.stream().map(Poller::close).toList())
                 .compose(v -> context.executeBlocking(
                         () -> {

@@ -77,7 +77,7 @@ final class TableWriter {
 
     private synchronized Producer<String, byte[]> open() {
         if (closed) {
-            throw new IllegalStateException("the table is closed");
+            throw new IllegalStateException("the shared Kafka table is closed");
         }
         if (producer == null) {
             producer = new KafkaProducer<>(config, new StringSerializer(), new ByteArraySerializer());

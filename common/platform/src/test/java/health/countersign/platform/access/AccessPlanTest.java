@@ -146,7 +146,10 @@ class AccessPlanTest {
                 .allMatch(binding -> binding.entry().principal().startsWith("User:hospital-a."));
     }
 
-    /** A member's consumer groups contain its name, so no other principal holds the same ACL. */
+    /**
+     * A revoked ACL on a member's consumer groups must not be reported as missing. The group names contain the member's
+     * name, so no other principal holds the same ACL.
+     */
     @Test
     void doesNotRestoreRevokedGroupAcls() {
         List<AclBinding> existing = new ArrayList<>(PLAN.bindings());

@@ -109,7 +109,10 @@ class JwksCacheTest extends TokenFixture {
         assertThatThrownBy(() -> await(opened)).rootCause().hasMessageContaining("none.json");
     }
 
-    /** The callers of the unavailable issuer learn the cause, and callers of other issuers are unaffected. */
+    /**
+     * While one token issuer is unavailable, requests with its tokens fail with that cause. Tokens from other issuers
+     * still work.
+     */
     @Test
     void unavailableIssuerBlocksNeitherStartupNorOtherIssuers() throws Exception {
         AtomicReference<Buffer> published = new AtomicReference<>();

@@ -110,7 +110,10 @@ class KeyRotationTest {
         assertThat(keys.available().succeeded()).isTrue();
     }
 
-    /** If the clock was a day ahead at the last load, removed keys must not stay cached for a day. */
+    /**
+     * Setting the clock back must trigger a key reload. Otherwise, if the clock was a day ahead at the last load, keys
+     * that the issuer removed would stay cached for a day.
+     */
     @Test
     void reloadsFirstAfterClockWasSetBack() {
         published.set(SignedTokens.jwks(second));
@@ -122,8 +125,8 @@ class KeyRotationTest {
     }
 
     /**
-     * After a long idle period, the cache must not trust a key that the issuer removed days ago without reloading
-     * first.
+     * After a long idle period, the cache must reload before it trusts a key, because the issuer may have removed that
+     * key days ago.
      */
     @Test
     void reloadsFirstAfterLongIdlePeriod() {

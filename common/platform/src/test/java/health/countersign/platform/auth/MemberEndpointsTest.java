@@ -28,7 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests how amendments affect the lab's service and the services of other organizations that call it. */
+/**
+ * Tests how amendments (changes to the consortium's members and keys) affect calls from other organizations' services
+ * to one member's service.
+ */
 class MemberEndpointsTest {
     private static final OrganizationId LAB = new OrganizationId("lab");
     private static final OrganizationId OFFICE = new OrganizationId("office");

@@ -28,7 +28,7 @@ class RealIssuersTest extends TokenFixture {
     private Optional<String> audience = Optional.empty();
     private Optional<String> scopeClaim = Optional.empty();
 
-    /** Like Entra ID keys, this key names no algorithm. */
+    /** Generates an RSA key that names no algorithm, like the keys of Entra ID. */
     @BeforeAll
     static void generateRsaKey() throws Exception {
         rsa = new RSAKeyGenerator(2048).keyID("rsa").generate();
@@ -50,7 +50,10 @@ class RealIssuersTest extends TokenFixture {
         assertThat(accepted(rsa, fixed(TWO_HOURS), token)).isEqualTo(new Caller(LAB, Set.of("cards:read"), "f1b4b7a4"));
     }
 
-    /** Entra ID gives the same {@code scp} to every user of an application. */
+    /**
+     * Entra ID gives the same {@code scp} claim to every user of an application, so per-user permissions must come from
+     * the {@code roles} claim.
+     */
     @Test
     void entraUserGetsOnlyTheAssignedRolesIfTheyAreTheScopeClaim() throws Exception {
         scopeClaim = Optional.of("roles");
@@ -107,7 +110,10 @@ class RealIssuersTest extends TokenFixture {
         assertThat(refused(key, fixed(TWO_HOURS), other)).isEqualTo(Reason.SIGNATURE);
     }
 
-    /** Some test servers name neither a subject nor a client. */
+    /**
+     * The issuer identifies the caller if a token names neither a subject nor a client, as is true of some test
+     * servers.
+     */
     @Test
     void usesIssuerAsSubjectIfNoneIsGiven() throws Exception {
         Map<String, Object> claims = claims("exp", now.getEpochSecond() + 3_600);

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Builds consortium versions for tests in which only members and contacts matter. */
+/** Builds epochs for tests in which only the members and their contacts (service addresses and token keys) matter. */
 public final class SampleEpochs {
     private SampleEpochs() {}
 

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests which access tokens grant, using the claims and scope names of real issuers. */
+/** Tests the permissions that access tokens grant, using the claims and scope names of real issuers. */
 class ScopesTest extends TokenFixture {
 
     /**
-     * Each case gives the access to the card routes, and the extent of read, search, create and delete access to
-     * Observations.
+     * Each row lists the token's scopes, the expected access to the card API, and the expected read, search, create and
+     * delete access to Observations.
      */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

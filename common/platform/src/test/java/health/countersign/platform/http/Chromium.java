@@ -25,7 +25,7 @@ public final class Chromium implements AutoCloseable {
     public static final int NARROW = 390;
 
     private static final int HEIGHT = 900;
-    /** Long enough for a page to load on a busy machine. */
+    /** The timeout for browser operations, long enough for a page to load on a busy machine. */
     private static final double TIMEOUT_MS = 120_000;
 
     private static final List<String> ARGUMENTS = List.of(
@@ -55,8 +55,8 @@ public final class Chromium implements AutoCloseable {
     }
 
     /**
-     * Starts the browser. If Chromium is not installed, skips the test, or fails it if all external dependencies are
-     * required.
+     * Starts the browser. If Chromium is not installed, the test is skipped. In a build that requires all external
+     * dependencies, the test fails instead.
      */
     public static Chromium start() {
         Path program =

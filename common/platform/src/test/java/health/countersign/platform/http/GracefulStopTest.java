@@ -49,7 +49,8 @@ class GracefulStopTest {
         eventually(() -> assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
                 .isInstanceOf(IOException.class));
         until(() -> ConnectionLimiter.isShuttingDown(
-                inFlight.get())); // the connection is notified after the port has closed
+                // Wait for the shutdown notice, which reaches the connection only after the port has closed.
+                inFlight.get()));
         assertThat(stopped.isComplete()).isFalse();
         inFlight.get().response().end("done");
 

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the JDK's HTTP client, which by default asks to upgrade to HTTP/2 in its first request. */
+/**
+ * Tests that the server works with the JDK's HTTP client, which by default asks to upgrade to HTTP/2 in its first
+ * request.
+ */
 class JdkClientTest {
     private static final int LIMIT = 10_000_000;
 

@@ -113,7 +113,8 @@ class RawRequestTest {
             while (pongs < 50) {
                 int read = socket.getInputStream().read();
                 assertThat(read).as("after %d pongs", pongs).isNotNegative();
-                if (read == '\n' || read == 0) { // the end of a response line or of a pong
+                // Send the next ping after each line of the HTTP response and after each pong.
+                if (read == '\n' || read == 0) {
                     vertx.timer(100).await();
                     socket.getOutputStream().write(ping);
                 }
@@ -130,7 +131,7 @@ class RawRequestTest {
                 .startsWith("HTTP/1.1 413 ");
     }
 
-    /** Many clients read the response only after they have sent the last byte of the request. */
+    /** The 413 response must reach a client that reads only after sending its whole request, as many clients do. */
     @Test
     void clientThatSendsWholeOversizedBodyGetsResponse() throws IOException {
         for (int n = 0; n < 5; n++) {
@@ -153,7 +154,10 @@ class RawRequestTest {
         assertThat(send(head("connection: close\r\ncontent-length: 2") + "{}")).endsWith("read");
     }
 
-    /** A cursor for 256 lanes has about this length. */
+    /**
+     * The server must accept 20,000 characters in a query and in a header. An event stream cursor (a subscriber's
+     * resume position) for 256 lanes is about that long.
+     */
     @Test
     void aLongQueryAndALongHeaderAreRead() throws IOException {
         String cursor = "A".repeat(20_000);
@@ -176,7 +180,8 @@ class RawRequestTest {
     }
 
     /**
-     * Sends more pings than the buffers can hold pongs for. Each has 125 bytes and a zero mask (RFC 6455, section 5.2).
+     * Sends WebSocket pings without reading the pongs, until the server's buffers are full. Each ping has 125 bytes and
+     * a zero mask (RFC 6455, section 5.2).
      */
     @Execution(ExecutionMode.CONCURRENT)
     @Test

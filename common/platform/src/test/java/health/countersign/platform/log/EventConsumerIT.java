@@ -38,7 +38,7 @@ class EventConsumerIT {
     private LogFixture fixture;
 
     private String group;
-    /** Each test uses its own topic. */
+    /** The Kafka topic of the current test. Each test uses a different one. */
     private Topic topic;
 
     @BeforeAll

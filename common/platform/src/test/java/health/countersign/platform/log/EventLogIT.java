@@ -177,8 +177,8 @@ class EventLogIT {
 
     @Test
     void olderCompressingProducerStillAppendsInOrder() {
-        // This data compresses so well that the producer adapts and builds batches that are too large once
-        // uncompressed.
+        // Send highly compressible data, so that the producer builds batches that exceed the size limit once the broker
+        // decompresses them.
         Map<String, Object> earlier = fixture.settings.producer();
         earlier.put("compression.type", "lz4");
         List<java.util.concurrent.Future<RecordMetadata>> sent = new ArrayList<>();

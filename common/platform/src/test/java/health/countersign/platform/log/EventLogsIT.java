@@ -42,7 +42,8 @@ class EventLogsIT {
         /**
          * Starts the service.
          *
-         * @param ready until this completes, the service accepts one batch and does not finish it
+         * @param ready a future that the handler waits for, so that it stalls on its first batch until the future
+         *     completes
          */
         Service(String group, Future<Void> ready) {
             consumer = await(log.consume(group, Set.of(TOPIC), batch -> {

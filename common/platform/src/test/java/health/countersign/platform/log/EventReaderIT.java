@@ -75,7 +75,10 @@ class EventReaderIT {
         await(reader.close());
     }
 
-    /** Every replaying subscriber has its own reader, so the size of one poll bounds the memory that each can use. */
+    /**
+     * One poll must return at most one fetch response. This bounds memory, because every subscriber that replays old
+     * events has its own reader.
+     */
     @Test
     void pollReturnsAtMostOneFetchResponse() {
         List<Event> large =

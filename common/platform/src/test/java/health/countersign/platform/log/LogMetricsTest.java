@@ -7,7 +7,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LogMetricsTest {
-    /** An alert on the rate of increase misses a counter that only appears with its first event. */
+    /**
+     * Counters must exist at zero from the start. If a counter first appeared with the value 1, an alert on its rate
+     * would miss that increment.
+     */
     @Test
     void registersCountersAtZero() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();

@@ -80,7 +80,8 @@ class PoisonIT {
     @Test
     void deadLettersOversizedCompressedRecordTruncatedAndContinues() throws Exception {
         await(fixture.setTopicConfig(Topic.PROPOSALS, "compression.type", "producer"));
-        // The broker rejects this record until the topic's new setting has taken effect.
+        // Retry until the topic's new compression setting takes effect; before that, the broker rejects the record as
+        // too large.
         Awaitility.await()
                 .atMost(TIMEOUT)
                 .ignoreExceptionsMatching(

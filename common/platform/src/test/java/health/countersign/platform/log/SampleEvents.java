@@ -53,7 +53,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Sample events for tests: traceable ones that carry a card and a number, and one of each type. */
+/**
+ * Sample events for tests: one of each type, and events that carry a card and a sequence number so that a test can
+ * trace them.
+ */
 final class SampleEvents {
     private static final ChangeId CHANGE = new ChangeId("ab".repeat(32));
     private static final OrganizationId AUTHOR = new OrganizationId("hospital-a");
@@ -73,7 +76,7 @@ final class SampleEvents {
         return List.of(new Event.ProposalExpired(changeRef, Instant.ofEpochMilli(number)));
     }
 
-    /** Returns a refusal with the maximum number of findings. */
+    /** Returns a large event: a reviewer's refusal of a change, with the maximum number of reasons. */
     static Event longRefusal(int number) {
         Finding finding = new Finding("outside-encounter", "/entries/0/" + "element-with-a-name/".repeat(8) + "x");
         return new Event.ApprovalRefused(new Refusal(
@@ -87,7 +90,7 @@ final class SampleEvents {
         return expired(loggedEvents).deadline().toEpochMilli();
     }
 
-    /** Adds the numbers of the batch's events to the collection, for use as a handler. */
+    /** Adds the sequence number of each sample event in the batch to the collection. Use it as a record handler. */
     static Future<Void> collect(Collection<Long> numbers, RecordBatch batch) {
         batch.records().forEach(loggedEvents -> numbers.add(number(loggedEvents)));
         return Future.succeededFuture();

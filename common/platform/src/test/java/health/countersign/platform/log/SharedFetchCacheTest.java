@@ -7,7 +7,10 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 class SharedFetchCacheTest {
-    /** Group members have no lanes right after startup, and some never get any. */
+    /**
+     * Consumers with no assigned lanes must not start the cache. Group members have no lanes right after startup, and
+     * some never get any.
+     */
     @Test
     void consumersWithoutLanesDoNotStartTheCache() {
         Semaphore first = new Semaphore(0);

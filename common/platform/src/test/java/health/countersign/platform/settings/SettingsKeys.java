@@ -16,8 +16,8 @@ import java.util.TreeSet;
 /** Lists the setting keys that a record defines or that a file sets. An asterisk stands for a user-chosen name. */
 public final class SettingsKeys {
     /**
-     * The start of the description of a setting without a default. It is followed by the enclosing optional group, if
-     * any.
+     * The word that describes a setting without a default. If the setting is in an optional group, the group's name
+     * follows, as in {@code required in store.postgres}.
      */
     public static final String REQUIRED = "required";
 

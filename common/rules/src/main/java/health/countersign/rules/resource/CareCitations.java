@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Determines which clinical entries a change must cite, so that reviewers who may not read them can verify that they
- * exist.
+ * Finds the clinical resources for which a claim needs a citation (proof that the resource was committed). Citations
+ * let reviewers verify billed care without read access to the medical section.
  */
 public final class CareCitations {
-    /** The fields that a citation for billing discloses: all except the content. */
+    /**
+     * The fields of a clinical resource that are disclosed to a claim's reviewers as proof of the billed care. The
+     * resource's full content is not disclosed.
+     */
     public static final List<String> FIELDS = List.of("type", "id", "code", "period", "encounter", "patient");
 
     private static final List<String> CLAIM_PATHS = List.of(
@@ -22,7 +25,10 @@ public final class CareCitations {
 
     private CareCitations() {}
 
-    /** Returns a Claim's references to care on its card. Other resource types need no citations. */
+    /**
+     * Returns a Claim's references to clinical resources that need a citation (proof that the resource was committed).
+     * The result is empty for other resource types.
+     */
     public static Stream<FoundReference> requiredBy(JsonNode resource) {
         return resource.path("resourceType").asText("").equals("Claim") ? at(resource, CLAIM_PATHS) : Stream.empty();
     }

@@ -4,12 +4,12 @@ import health.countersign.domain.ChangeId;
 import java.util.Optional;
 
 /**
- * The fields that a verified citation discloses about an entry, whose section the reviewer may be unable to read. They
- * are the opened leaves, checked against the commitment of a confirmed change of the same card. A field whose leaf was
- * not opened is empty.
+ * Selected fields of a committed resource, disclosed to a reviewer who may be unable to read the resource's section.
+ * Each field has been verified with a Merkle proof against a committed change of the same card. A field that was not
+ * disclosed is empty.
  *
- * @param change the confirmed change that created the entry
- * @param code the {@code system|code} of its first coding
+ * @param change the committed change that created the resource
+ * @param code the {@code system|code} of the resource's first coding
  * @param period {@code start/end} as in the resource; either may be missing, as in {@code start/}
  * @param encounter {@code Encounter/<id>}
  * @param patient {@code Patient/<id>}

@@ -8,9 +8,10 @@ import java.util.function.Predicate;
 
 /**
  * Checks that a FHIR R4 Consent means "these recipients may read the whole record" and nothing narrower. An absent
- * element restricts nothing. An element that is present must have a value that is known to have that meaning.
+ * element restricts nothing. An element that is present must have a value that is known not to narrow the permission.
  *
- * <p>Do not accept more than a released version does: its reviewers would refuse the changes of upgraded authors.
+ * <p>Do not make this check more lenient than in a released version. Reviewers that still run that version would refuse
+ * Consents that upgraded authors accept.
  */
 final class ConsentTerms {
     /** The policy rule of a Consent that records emergency access. Stored Consents contain this exact text. */
@@ -22,8 +23,8 @@ final class ConsentTerms {
     private static final String EMERGENCY_PURPOSE = "ETREAT";
 
     /**
-     * The allowed elements of a provision. Any other element narrows it, which cannot be enforced because a reader gets
-     * whole sections.
+     * The allowed elements of {@code Consent.provision}. Any other element would narrow the permission, which cannot be
+     * enforced because access is granted to whole sections.
      */
     private static final Set<String> PROVISION_ELEMENTS = Set.of("type", "actor", "period", "purpose");
 
@@ -35,7 +36,10 @@ final class ConsentTerms {
 
     private ConsentTerms() {}
 
-    /** Returns whether a Consent is an active permission without a restriction that cannot be enforced. */
+    /**
+     * Returns whether a Consent can be enforced: it is active, permits access, and has only restrictions that the
+     * system supports.
+     */
     static boolean areEnforceable(JsonNode consent) {
         return consent.path("status").asText().equals("active")
                 && !consent.has("implicitRules")
@@ -134,8 +138,8 @@ final class ConsentTerms {
     }
 
     /**
-     * Returns whether the element is absent or is a list whose items all match. It may be malformed, because the REST
-     * API does not validate FHIR.
+     * Returns whether a repeating element is absent, or is an array whose items all satisfy the condition. Returns
+     * false for a non-array, which can occur because the REST API does not validate FHIR.
      */
     private static boolean all(JsonNode list, Predicate<JsonNode> condition) {
         return list.isMissingNode() || (list.isArray() && list.valueStream().allMatch(condition));

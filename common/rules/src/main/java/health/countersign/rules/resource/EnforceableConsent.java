@@ -23,7 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The permission in a Consent whose terms can all be enforced: the listed members may read the card during a period.
+ * The access that a Consent grants, if the system can enforce all its terms: the listed organizations may read the card
+ * during a period.
  *
  * @param until the end of the period, exclusive
  */
@@ -32,7 +33,10 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
     /** The FHIR resource type that expresses a consent. */
     public static final String TYPE = "Consent";
 
-    /** Emergency access lasts a day. A longer permission would also open the card when there is no emergency. */
+    /**
+     * The maximum duration of an emergency-only Consent. A longer one would leave the card readable after the
+     * emergency.
+     */
     private static final Duration MAX_EMERGENCY = Duration.ofHours(24);
 
     private static final int YEAR = 4;
@@ -44,9 +48,9 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
     }
 
     /**
-     * Returns the permission that a Consent grants, or empty if the Consent is only recorded and not enforced.
+     * Returns the access that a Consent grants, or empty if the Consent is only stored and not enforced.
      *
-     * @param amendment the amendment that introduced the current version of the consortium document
+     * @param amendment the latest amendment (signed update) of the consortium's members and policies, if any
      */
     public static Optional<EnforceableConsent> of(JsonNode consent, Optional<Amendment> amendment) {
         return amendment
@@ -58,14 +62,15 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
                                 <= 0);
     }
 
-    /** Returns the code that reports in a response whether a Consent is enforced. */
+    /** Returns the code with which an API response reports whether a Consent is enforced or only recorded. */
     public static String effect(boolean enforced) {
         return enforced ? "enforced" : "recorded-not-enforced";
     }
 
     /**
-     * Returns whether the amendment enables consent enforcement. Every author and reviewer applies Consents, so all
-     * members must be able to read the consent section.
+     * Returns whether Consents are enforced under this amendment (version of the consortium's policies). It must enable
+     * the consent feature. It must also let all members read the consent section, because every author and reviewer
+     * applies Consents.
      */
     public static boolean areEnforced(Amendment latest) {
         Set<Role> readerRoles = latest.document()
@@ -97,8 +102,10 @@ public record EnforceableConsent(List<OrganizationId> readers, Instant from, Ins
     }
 
     /**
-     * Returns the start (UTC) of a year, month or day, shifted by {@code shift} such units. A value with a time of day
-     * is returned without a shift.
+     * Converts a FHIR date to the instant at which its year, month or day starts in UTC. A dateTime with a time of day
+     * is converted unchanged.
+     *
+     * @param shift the number of years, months or days to add, depending on the date's precision
      */
     private static Instant toInstant(String text, int shift) {
         if (text.length() > DAY) {

@@ -19,7 +19,8 @@ public record EntryPaths(FieldPath patient, FieldPath encounter, FieldPath code,
     }
 
     /**
-     * Returns the paths of the values that content format version 1 includes in its commitment.
+     * Returns the paths of the fields that version 1 of the content format hashes separately, so that each can be
+     * disclosed with a proof.
      *
      * @throws SectionTable.UnsupportedTypeException if version 1 does not support the type
      */

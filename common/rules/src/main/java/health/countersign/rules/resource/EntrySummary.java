@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The patient, encounter, code and time of an entry. A change commits to these values in addition to the whole content,
- * so that a citation can disclose each one separately. All values are strings, and {@code ""} if the resource has none.
+ * The patient, encounter, code and time of a resource. A change hashes each of these values separately, so that one can
+ * be disclosed and proven without revealing the resource. All values are strings, and {@code ""} if the resource has
+ * none.
  *
  * @param code {@code system|code} of the first coding
  * @param period {@code start/end} as in the resource, such as {@code 2026-01-02T10:00:00Z/} for an instant
@@ -29,8 +30,8 @@ public record EntrySummary(String type, String id, String code, String period, S
     }
 
     /**
-     * Extracts the values that content format version 1 includes in its commitment. The result must never change for
-     * any resource, because stored contents would no longer match their commitments.
+     * Extracts the values that go into a change's content hash under version 1 of the content format. The result must
+     * never change for any resource, or stored content would no longer match its signed hash.
      *
      * @throws SectionTable.UnsupportedTypeException if version 1 does not support the type
      */
@@ -85,7 +86,9 @@ public record EntrySummary(String type, String id, String code, String period, S
                 .orElse("");
     }
 
-    /** Returns the result of a citation that discloses every field of the entry. */
+    /**
+     * Returns this summary as a {@link CitedEntry}, as a reviewer would see it if the author disclosed all its fields.
+     */
     public CitedEntry cite(ChangeId change) {
         return new CitedEntry(
                 change, type, id, nonEmpty(code), nonEmpty(period), nonEmpty(encounter), nonEmpty(patient));

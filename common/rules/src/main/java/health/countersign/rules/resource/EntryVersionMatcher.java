@@ -20,8 +20,9 @@ public final class EntryVersionMatcher {
     private EntryVersionMatcher() {}
 
     /**
-     * Returns whether the resources are probably one entry: they share an identifier, or they do not contradict each
-     * other and have the same code. A Condition's code may be corrected as long as its date stays the same.
+     * Returns whether two resources are probably versions of the same record. A shared identifier is enough. Otherwise
+     * they must not contradict each other and must have the same code. Two Conditions may differ in code if they start
+     * on the same day.
      */
     public static boolean isLikelyMatch(JsonNode one, JsonNode other) {
         return shareIdentifier(one, other)
@@ -31,8 +32,8 @@ public final class EntryVersionMatcher {
     }
 
     /**
-     * Returns whether the resources are certainly one entry: they share an identifier, or they probably match and also
-     * have the same start time. This is sufficient even if the ids may come from two systems.
+     * Returns whether two resources are certainly versions of the same record, even if their ids come from different
+     * systems. They must share an identifier, or be a {@link #isLikelyMatch likely match} with the same start time.
      */
     public static boolean isCertainMatch(JsonNode one, JsonNode other) {
         return shareIdentifier(one, other) || (isLikelyMatch(one, other) && sameStart(one, other));
@@ -51,8 +52,8 @@ public final class EntryVersionMatcher {
     }
 
     /**
-     * Returns whether the resources share a code. If a code is missing, only their days are compared, because an
-     * encounter may start later than planned.
+     * Returns whether the resources share a code. If either has no code, compares their start days instead. The time of
+     * day is ignored, because an encounter may start later than planned.
      */
     public static boolean sameCode(JsonNode one, JsonNode other) {
         Set<String> codes = codes(one);

@@ -6,8 +6,8 @@ import health.countersign.domain.Organization;
 import java.util.Optional;
 
 /**
- * Resolves FHIR references to consortium members. Such references use an identifier, because ids differ between
- * servers.
+ * Resolves FHIR references to the consortium's member organizations. These references use {@code Reference.identifier},
+ * because an Organization's resource id differs between servers.
  */
 public final class MemberReference {
 

@@ -56,9 +56,9 @@ public final class SectionTable {
     }
 
     /**
-     * The row of one FHIR type.
+     * The section, field paths and time limit of one FHIR type.
      *
-     * @param within the maximum time between the start of an entry and its encounter; empty if this is not checked
+     * @param within the maximum time between the start of a resource and its encounter; empty if this is not checked
      */
     public record Row(Section section, EntryPaths paths, Optional<Duration> within) {
         private static final int CELLS = 7;

@@ -29,7 +29,8 @@ public final class AmountRules {
     private AmountRules() {}
 
     /**
-     * If every item has a net amount, requires that these add up to the total. Synthetic claims never have all of them.
+     * Requires that the items' net amounts add up to the total. The rule is skipped if any item has no net amount, as
+     * in synthetic test claims.
      */
     public static ReviewRule itemsAddUp(RuleSettings settings) {
         return perEntry(
@@ -99,8 +100,9 @@ public final class AmountRules {
         }
 
         /**
-         * Returns whether the amounts fail to add up to the total. Amounts in a currency other than the total's are
-         * ignored. If the total has no currency, the sum in one of the amounts' currencies must match.
+         * Returns whether the sum of the amounts differs from the total. Amounts in a currency other than the total's
+         * are ignored. If the total has no currency, each currency is summed separately, and one matching sum is
+         * enough.
          */
         private static boolean sumDiffers(List<Money> amounts, Money total, BigDecimal tolerance) {
             Stream<String> currencies = total.currency().isEmpty()

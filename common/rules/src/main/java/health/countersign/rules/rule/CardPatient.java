@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The person whom a card is about, as described by its Patient resources. Each organization may have added its own.
+ * Decides whether a reference points to the patient whom a card is about.
  *
- * @param patients one or more Patient resources
+ * @param patients the card's Patient resources; there is at least one, and each organization may have added its own
  */
 record CardPatient(List<JsonNode> patients) {
     private static final String PATIENT = "Patient";
@@ -33,8 +33,8 @@ record CardPatient(List<JsonNode> patients) {
     enum Referent {
         THIS_PERSON,
         /**
-         * The id in an absolute URL matches the patient's id, but the card does not record which server that id came
-         * from.
+         * The reference is an absolute URL with the patient's id, but the card does not record which server assigned
+         * that id.
          */
         PROBABLY,
         ANOTHER,
@@ -59,8 +59,8 @@ record CardPatient(List<JsonNode> patients) {
     }
 
     /**
-     * Determines whom a Patient reference points to. The reference's identifier takes precedence over its local id,
-     * absolute URL or search. Two servers may assign one id to different people.
+     * Determines whether a reference points to the card's patient. {@code Reference.identifier} takes precedence over
+     * {@code Reference.reference}, because two servers may assign one id to different people.
      */
     Referent classify(JsonNode reference) {
         String text = reference.path("reference").asText("");
@@ -95,8 +95,8 @@ record CardPatient(List<JsonNode> patients) {
     }
 
     /**
-     * Returns the names ({@code Patient/id}) of the person's Patient entries, including linked entries that they
-     * replace or are replaced by.
+     * Returns {@code Patient/id} for each Patient resource on the card, plus the targets of their {@code Patient.link}
+     * elements.
      */
     Set<String> names() {
         return Stream.concat(patients.stream().map(patient -> PATIENT + "/" + id(patient)), linkTargets())
@@ -111,7 +111,10 @@ record CardPatient(List<JsonNode> patients) {
         };
     }
 
-    /** Classifies an absolute URL. Another server may have assigned the same id to a different person. */
+    /**
+     * Determines whether an absolute URL points to the card's patient. A matching id alone is no proof, because another
+     * server may have assigned that id to a different person.
+     */
     private Referent classifyUrl(String text) {
         Matcher address = PATIENT_URL.matcher(text);
         if (linkTargets().anyMatch(text::equals)) {
@@ -138,7 +141,10 @@ record CardPatient(List<JsonNode> patients) {
                 .map(address -> address.group(1));
     }
 
-    /** Returns whether a search selects the patient by id or identifier. Other criteria may match many people. */
+    /**
+     * Returns whether a conditional reference selects the card's patient by id or identifier. Other search criteria are
+     * ignored, because they may match many people.
+     */
     private boolean isFoundBy(String search) {
         List<MatchResult> criteria = CRITERION.matcher(search).results().toList();
         return !criteria.isEmpty()

@@ -34,8 +34,8 @@ final class ClaimReference {
     }
 
     /**
-     * Returns the id of the entry that a claim response or payment is for, whether it is referenced literally or by
-     * identifier. If an identifier cannot be resolved, returns the identifier as a string.
+     * Returns the id of the claim or invoice that a claim response or payment refers to. If it refers to an identifier
+     * that cannot be resolved, returns that identifier as a string.
      */
     static Optional<String> id(CardEntry entry, ProposedChange change, CardState card) {
         JsonNode reference = entry.resource().path(FIELDS.getOrDefault(entry.type(), ""));
@@ -50,7 +50,7 @@ final class ClaimReference {
                         .findFirst());
     }
 
-    /** Finds the payable entry that a reference points to, in the change or on the card. */
+    /** Finds the Claim, Invoice, Account or ChargeItem that a reference points to, in the change or on the card. */
     static Optional<CardEntry> find(JsonNode reference, ProposedChange change, CardState card) {
         FhirReference local = FhirReference.of(reference.path("reference").asText(""));
         Optional<CardEntry> referred = local.isLocal() ? change.resolve(local, card) : Optional.empty();
@@ -59,8 +59,8 @@ final class ClaimReference {
     }
 
     /**
-     * Finds a payable entry by identifier. Prefers one that is not withdrawn, because a resubmitted claim may keep its
-     * identifier.
+     * Finds a Claim, Invoice, Account or ChargeItem by identifier. Prefers one that is not canceled or entered in
+     * error, because a resubmitted claim may keep its identifier.
      */
     private static Optional<CardEntry> findByIdentifier(JsonNode reference, ProposedChange change, CardState card) {
         return !reference.has("identifier")

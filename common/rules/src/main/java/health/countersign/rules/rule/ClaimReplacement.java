@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Determines which claims replace which. A corrected claim references its predecessor as {@code prior}. The earlier
- * claim stays as it was signed, but has no effect while the later one is active.
+ * Finds the claims that a corrected claim has replaced. A corrected claim references its predecessor in {@code
+ * Claim.related} with the relationship {@code prior}. The predecessor stays stored unchanged, but has no effect while
+ * its replacement is active.
  */
 public final class ClaimReplacement {
     private static final String CLAIM = "Claim";
@@ -54,7 +55,10 @@ public final class ClaimReplacement {
         return replaced;
     }
 
-    /** Returns whether a claim references an earlier claim of the same provider as the one that it replaces. */
+    /**
+     * Returns whether a claim replaces an earlier claim. It must reference the earlier claim as {@code prior}, and both
+     * must have the same provider.
+     */
     static boolean replaces(JsonNode claim, JsonNode earlier) {
         return priors(claim).anyMatch(prior -> refersTo(prior.node(), earlier)) && sameProvider(claim, earlier);
     }

@@ -54,7 +54,10 @@ public final class ClaimResponseRules {
                 (response, claim) -> differences(response, claim, settings));
     }
 
-    /** Checks that a response has the items and diagnoses of its claim. Some insurers bundle or split them. */
+    /**
+     * Checks that a claim response lists the same items as its claim, and no other diagnoses. A mismatch can be
+     * legitimate, because some insurers bundle or split items.
+     */
     public static ReviewRule sameItems() {
         return responseRule(
                 "answer-items-differ",

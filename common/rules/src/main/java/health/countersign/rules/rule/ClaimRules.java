@@ -22,7 +22,10 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Rules that check that a claim bills confirmed care, cites that care and describes it accurately. */
+/**
+ * Review rules that check that a claim bills care that is committed to the card, includes proof of that care, and
+ * describes it accurately.
+ */
 public final class ClaimRules {
     private static final String CLAIM = "Claim";
     private static final List<String> VISITS = List.of("item.encounter");
@@ -33,8 +36,9 @@ public final class ClaimRules {
     private ClaimRules() {}
 
     /**
-     * Reports a claim that bills no care on this card. Laboratories, dentists and pharmacies do bill care that is on no
-     * card. Preauthorizations and predeterminations are exempt, because they bill nothing yet.
+     * Reports a claim that references no billable care on this card. This can be legitimate, because laboratories,
+     * dentists and pharmacies bill care that is on no card. Preauthorizations and predeterminations are exempt, because
+     * they bill nothing yet.
      */
     public static ReviewRule billsCare() {
         return claimRule(
@@ -47,7 +51,8 @@ public final class ClaimRules {
     }
 
     /**
-     * Requires a citation for all billed care, so that members who cannot read the care can verify that it happened.
+     * Requires a citation (proof that a resource was committed) for all billed care. Members who cannot read the
+     * medical section can then verify that the care is recorded.
      */
     public static ReviewRule citesCare() {
         return claimRule(
@@ -59,8 +64,8 @@ public final class ClaimRules {
     }
 
     /**
-     * Reports uncited diagnoses and documents. They only support a claim, and not every billing office receives
-     * citations for them.
+     * Reports diagnoses and documents that a claim references without a citation (proof that they were committed). They
+     * only support the claim, and not every billing office receives such proofs.
      */
     public static ReviewRule citesSupport() {
         return claimRule(
@@ -72,8 +77,8 @@ public final class ClaimRules {
     }
 
     /**
-     * Reports cited care that was entered in error, which only readers of the cited section can see. A canceled
-     * encounter is accepted, because it may incur a fee.
+     * Reports a claim that references care with the status {@code entered-in-error}. Only reviewers who can read that
+     * care's section can detect this. A canceled encounter is accepted, because it may incur a fee.
      */
     public static ReviewRule careNotWithdrawn() {
         return claimRule(
@@ -89,7 +94,10 @@ public final class ClaimRules {
                         .map(FoundReference::pointer));
     }
 
-    /** Reports cited care that has changed since it was cited, which only readers of the cited section can see. */
+    /**
+     * Reports a claim whose proof of care refers to an outdated version of the clinical resource. Only reviewers who
+     * can read that resource's section can detect this.
+     */
     public static ReviewRule careCurrent() {
         return claimRule(
                 "citation-outdated",
@@ -100,7 +108,8 @@ public final class ClaimRules {
     }
 
     /**
-     * Requires that a billed procedure, vaccination or drug has the documented code, if both use the same code system.
+     * Requires that a claim item has the same code as the procedure, vaccination or drug that it bills. Codes from
+     * different code systems are not compared.
      */
     public static ReviewRule sameCode() {
         return claimRule(
@@ -114,8 +123,8 @@ public final class ClaimRules {
     }
 
     /**
-     * Requires that the care billed with an encounter took place during that encounter, so that it cannot be billed
-     * again with another one.
+     * Requires that billed care belongs to an encounter that the claim lists. Otherwise the same care could be billed
+     * again with a different encounter.
      */
     public static ReviewRule sameVisit() {
         return claimRule(
@@ -175,8 +184,8 @@ public final class ClaimRules {
     }
 
     /**
-     * Returns whether the claim bills the target of the reference. A reference without a type may point to billable
-     * care.
+     * Returns whether the claim bills the target of the reference, instead of only mentioning it as support. A target
+     * of unknown type is assumed to be billed.
      */
     private static boolean isBilled(FoundReference found, CardEntry claim) {
         return DuplicateClaimDetector.isBill(claim.resource())
@@ -185,7 +194,8 @@ public final class ClaimRules {
     }
 
     /**
-     * Returns whether the target is an entry that all readers of the claim can read, and therefore needs no citation.
+     * Returns whether the reference points to a resource outside the medical section. The claim's reviewers can read
+     * such a resource themselves, so they need no proof that it exists.
      */
     private static boolean needsNoCitation(FhirReference reference, ProposedChange change, CardState card) {
         return change.resolve(reference, card)
@@ -201,7 +211,10 @@ public final class ClaimRules {
                 .isPresent();
     }
 
-    /** Returns the clinical entries that an item bills, through its sequence numbers or as the claim's prescription. */
+    /**
+     * Returns references to the clinical resources that a claim item bills: those that its {@code procedureSequence}
+     * and {@code informationSequence} select, and the claim's prescription.
+     */
     private static Stream<FhirReference> billedByItem(JsonNode claim, JsonNode item) {
         BiPredicate<JsonNode, String> named = (entry, sequences) -> FieldPath.of(sequences)
                 .all(item)

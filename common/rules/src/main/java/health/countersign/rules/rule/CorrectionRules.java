@@ -8,7 +8,7 @@ import health.countersign.rules.CardState;
 import health.countersign.rules.ReviewRule;
 import java.util.stream.Stream;
 
-/** Rules that check that a correction specifies the version that it corrects. */
+/** Review rules that check that an update names the version that it replaces, and that the updated resource exists. */
 public final class CorrectionRules {
     private CorrectionRules() {}
 

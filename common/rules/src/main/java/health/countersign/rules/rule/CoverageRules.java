@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 public final class CoverageRules {
     private static final Set<String> INSURED = Set.of("Claim", "ExplanationOfBenefit", "ClaimResponse");
     private static final String COVERAGE = "Coverage";
-    /** The date of service. If a bill has only a creation date, that date is the best available estimate. */
+    /**
+     * The path of a claim's date of service. It falls back to the creation date, which is the best available estimate.
+     */
     private static final FieldPath SERVICE_DATE =
             FieldPath.of("item.servicedDate|item.servicedPeriod|billablePeriod|created");
 
@@ -37,7 +39,10 @@ public final class CoverageRules {
                         .map(ReferencedCoverage::pointer));
     }
 
-    /** Checks that the coverage's beneficiary is the patient. A newborn may be treated under the mother's coverage. */
+    /**
+     * Checks that the coverage's beneficiary is the patient. A mismatch can be legitimate, because a newborn may be
+     * treated under the mother's coverage.
+     */
     public static ReviewRule coversPatient() {
         return perEntry(
                 "coverage-of-another",
@@ -50,7 +55,8 @@ public final class CoverageRules {
     private record ReferencedCoverage(String pointer, JsonNode coverage) {}
 
     /**
-     * Returns the coverages that are contained in the entry or are on the card. Many others are described only in text.
+     * Returns the Coverage resources that a claim or claim response references, if they are contained in it or are on
+     * the card. Coverages that are described only in text are skipped.
      */
     private static Stream<ReferencedCoverage> coverages(CardEntry entry, ProposedChange change, CardState card) {
         if (!INSURED.contains(entry.type()) || entry.isWithdrawn()) {

@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a claim or claim response duplicates another one that establishes the same fact. Many apparent
- * duplicates are legitimate: bills from a surgeon and a hospital for one encounter, a service that is billed later, a
- * claim to a second insurer, refills of one prescription, and responses from two payers.
+ * Decides whether two claims for the same care, or two responses to the same claim, are true duplicates. Many such
+ * pairs are legitimate: bills from a surgeon and a hospital for one encounter, a service that is billed later, a claim
+ * to a second insurer, refills of one prescription, and responses from two payers.
  */
 final class DuplicateClaimDetector {
     private static final Set<String> NOT_FINAL = Set.of("queued", "partial", "error");
@@ -30,7 +30,8 @@ final class DuplicateClaimDetector {
     private static final FieldPath SERVICE = FieldPath.of("productOrService.coding.code|productOrService.text");
     private static final FieldPath MODIFIER = FieldPath.of("modifier.coding.code|modifier.text");
     /**
-     * The references to billed procedures. Claims that share one bill the same care, regardless of their item codes.
+     * The path of a claim's references to billed procedures. Claims that share such a reference bill the same care,
+     * regardless of their item codes.
      */
     private static final FieldPath CARE = FieldPath.of("procedure.procedureReference.reference");
 
@@ -51,7 +52,10 @@ final class DuplicateClaimDetector {
                 .anyMatch(money -> money.value().signum() < 0);
     }
 
-    /** Returns whether two claims bill the same care, or two claim responses respond to the same thing. */
+    /**
+     * Returns whether two claims bill the same care to the same insurer. For two responses to one claim, returns
+     * whether both are final and name no different insurer or coverage.
+     */
     static boolean isDuplicate(CardEntry entry, CardEntry other) {
         JsonNode one = entry.resource();
         JsonNode two = other.resource();
@@ -133,8 +137,8 @@ final class DuplicateClaimDetector {
     }
 
     /**
-     * Returns whether two entries have conflicting values at a path. Values that only use different representations,
-     * such as a code and a text, do not conflict.
+     * Returns whether two resources have conflicting values at a path. Values are compared only within one
+     * representation, so a code never conflicts with a text.
      */
     static boolean differ(JsonNode one, JsonNode other, String path) {
         boolean comparable = false;
@@ -149,7 +153,10 @@ final class DuplicateClaimDetector {
         return comparable;
     }
 
-    /** Returns whether two entries match at a path in at least one representation, or neither has a value there. */
+    /**
+     * Returns whether two resources share a code, text, reference, identifier or display at a path. Also returns true
+     * if neither has a value there.
+     */
     static boolean agree(JsonNode one, JsonNode other, String path) {
         List<FieldPath> fields = VALUE_FIELDS.stream()
                 .map(field -> FieldPath.of(path + "." + field))
@@ -161,7 +168,8 @@ final class DuplicateClaimDetector {
     }
 
     /**
-     * Returns the values at a path. References are reduced to their target ids, and search references are unchanged.
+     * Returns the values at a path as strings. A literal reference is reduced to its target id, and a conditional
+     * reference is returned unchanged.
      */
     private static Set<String> values(JsonNode resource, FieldPath path) {
         return path.all(resource)

@@ -21,16 +21,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Rules that check that a card is about one person. Only an entry's subject reference, given in the {@code patient}
- * column of the section table, must point to that person. Other references may point to a mother, a donor or a policy
- * holder.
+ * Review rules that check that a card is about a single patient. Only a resource's subject reference, as defined in
+ * {@code SectionTable}, must point to that patient. Other references may point to a mother, a donor or a policy holder.
  */
 final class PatientRules {
     private static final String PATIENT = "Patient";
 
     private PatientRules() {}
 
-    /** Requires that an entry and the care that it cites are about the card's patient. */
+    /**
+     * Requires that a resource is about the card's patient. The same applies to any clinical resource that the change
+     * includes proof of, such as billed care.
+     */
     static ReviewRule samePatient() {
         return perEntry(
                 "patient-foreign",
@@ -55,8 +57,8 @@ final class PatientRules {
     }
 
     /**
-     * Allows each organization to add its own Patient only if it is certainly the same person. A correction must not
-     * substitute another person.
+     * Requires that a Patient added to a card is certainly the same person as the card's existing patient. An update
+     * must not turn a Patient into a different person either.
      */
     static ReviewRule onePatient() {
         return perEntry(
@@ -79,8 +81,9 @@ final class PatientRules {
     }
 
     /**
-     * Returns whether a known Patient shows that the entry is about the card's person. A Patient without a real name
-     * fits anybody, so the entry must then not contradict the other Patients of the card either.
+     * Returns whether a Patient already on the card confirms that the new Patient is the same person. An existing
+     * Patient without a real name would match anybody. In that case, the new Patient must also not contradict the
+     * card's other Patients.
      */
     private static boolean vouchesFor(CardEntry witness, CardEntry entry, List<CardEntry> known) {
         JsonNode patient = entry.resource();
@@ -98,7 +101,10 @@ final class PatientRules {
                                         PatientIdentity.compare(other, patient).contradicts()));
     }
 
-    /** Returns the pointers to the entry's subject references that are classified as the given referent. */
+    /**
+     * Returns JSON pointers to the resource's subject references that have the given classification, such as "another
+     * person" or "unknown".
+     */
     private static Stream<String> subjects(
             CardEntry entry, ProposedChange change, CardState card, CardPatient person, Referent referent) {
         return SectionTable.r4()
@@ -111,7 +117,10 @@ final class PatientRules {
                 .map(FieldPath.LocatedNode::pointer);
     }
 
-    /** Determines whom a subject reference points to. Returns empty for a group, a location or a device. */
+    /**
+     * Determines whether a subject reference points to the card's patient. Returns empty if the subject is a group, a
+     * location or a device.
+     */
     private static Optional<Referent> classify(
             JsonNode subject, CardEntry entry, ProposedChange change, CardState card, CardPatient person) {
         FhirReference reference = FhirReference.of(subject.path("reference").asText(""));

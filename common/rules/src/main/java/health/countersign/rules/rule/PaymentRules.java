@@ -64,8 +64,8 @@ public final class PaymentRules {
     }
 
     /**
-     * Reports the payment of a claim that another claim has replaced. A payment made before the replacement may be
-     * recorded later, and refunds are always allowed.
+     * Reports a payment for a claim that a corrected claim has replaced. Refunds are exempt, and so are payments made
+     * before the replacement was created.
      */
     public static ReviewRule claimNotReplaced() {
         return perEntry(
@@ -165,8 +165,8 @@ public final class PaymentRules {
     }
 
     /**
-     * Returns whether two entries record the same payment: they share an identifier or, without identifiers, have the
-     * same amount and date.
+     * Returns whether two resources record the same payment. If both have identifiers, they must share one. Otherwise
+     * they must have the same amount and date.
      */
     private static boolean samePayment(CardEntry one, CardEntry other) {
         Optional<Money> amount = amount(one);

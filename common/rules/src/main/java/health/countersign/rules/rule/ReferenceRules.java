@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Rules that check that an entry's references can be resolved. Real records contain many that cannot. Such references
- * stay unchanged and produce a remark.
+ * Review rules that check that a resource's references can be resolved. Real records contain many unresolvable
+ * references, so by default these are reported without blocking the change.
  */
 public final class ReferenceRules {
     private static final String PATIENT = "Patient";
@@ -41,8 +41,8 @@ public final class ReferenceRules {
     }
 
     /**
-     * Reports patient data that is referenced by a search or on another server. Such references are meant for directory
-     * data, whereas patient data can be on the card.
+     * Reports a conditional or external reference to patient data, which should be on the card instead. Such references
+     * are meant for directory data, such as practitioners and organizations.
      */
     public static ReviewRule notExternal() {
         return perEntry(
@@ -78,7 +78,10 @@ public final class ReferenceRules {
                 && wouldBeVisible(reference, card);
     }
 
-    /** Returns whether the target, if it existed, would be in a section that this organization reads. */
+    /**
+     * Returns whether this organization could read the reference's target if it existed, judging by the section of the
+     * target's type.
+     */
     private static boolean wouldBeVisible(FhirReference reference, CardState card) {
         Optional<Section> section =
                 reference.type().filter(SectionTable.r4()::supports).map(SectionTable.r4()::sectionOf);
@@ -99,14 +102,20 @@ public final class ReferenceRules {
         return reference.kind() == Kind.CONDITIONAL || reference.kind() == Kind.EXTERNAL;
     }
 
-    /** Returns whether the target's type is patient-specific. Directory entries and drugs are not. */
+    /**
+     * Returns whether the reference's target type belongs to one patient. Shared types such as Practitioner,
+     * Organization and Medication do not.
+     */
     private static boolean isPatientSpecific(FhirReference reference) {
         return reference.type().filter(SectionTable.r4()::supports).map(SectionTable.r4()::row).stream()
                         .anyMatch(row -> !row.paths().patient().alternatives().isEmpty())
                 || reference.type().equals(Optional.of(PATIENT));
     }
 
-    /** Returns whether the target is directory data, which does not need to be on the card. */
+    /**
+     * Returns whether the reference points to directory data, such as a Practitioner or an Organization, which does not
+     * need to be on the card.
+     */
     public static boolean isDirectoryData(FhirReference reference) {
         return reference.type().isPresent()
                 && !isPatientSpecific(reference)

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The review rules that several kinds of organization apply, grouped for use in their rule sets. A rule causes a
- * refusal only if the finding is an error for every hospital. Anything that is merely unusual causes a remark, and each
- * organization may be stricter.
+ * The review rules that several kinds of organization apply, grouped by subject. By default, a rule blocks a change
+ * only for a defect that every hospital would consider an error. Data that is merely unusual is only reported. Each
+ * organization may configure stricter severities.
  */
 public final class SharedRules {
     private SharedRules() {}

@@ -15,9 +15,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Derives the keys of the facts that only one change at a time may modify. A change must touch the facts of each of its
- * resources: {@code billed|<care>} for the care that a claim bills, {@code paid|<claim>} for payments, {@code
- * answer|<claim>} for explanations of benefit and {@code response|<claim>} for claim responses.
+ * Derives the keys that make concurrent changes conflict if they record the same business event, such as paying one
+ * claim. A change must touch these keys for each of its resources: {@code billed|<care>} for the care that a claim
+ * bills, {@code paid|<claim>} for payments, {@code answer|<claim>} for explanations of benefit and {@code
+ * response|<claim>} for claim responses.
  *
  * <p>Care and claims are written as {@code Type/id}, regardless of the reference format. A claim that is referenced by
  * identifier is written as {@code Claim?identifier=system|value}.
@@ -44,7 +45,8 @@ public final class UniquenessKeys {
     }
 
     /**
-     * Returns the facts that a change with this resource must touch.
+     * Returns the keys that a change with this resource must touch, one for each business event that it records, such
+     * as {@code paid|Claim/9}.
      *
      * @param typeOf looks up the target type of a reference, if known; see {@link ProposedChange#typeOf}
      */
@@ -62,14 +64,18 @@ public final class UniquenessKeys {
         return facts.collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Returns the facts that an entry of a proposed change must touch. */
+    /**
+     * Returns the keys that a change must touch for one of its resources, one for each business event that it records,
+     * such as {@code paid|Claim/9}.
+     */
     public static NavigableSet<String> of(CardEntry entry, ProposedChange change) {
         return of(entry.resource(), change::typeOf);
     }
 
     /**
-     * Returns the care that a claim bills. A claim for a prescription bills the prescription, and any other claim bills
-     * the encounter. An encounter is therefore billed once, although each of its prescriptions has a separate claim.
+     * Returns the care that a claim bills, as {@code Type/id}. This includes its procedures and either its prescription
+     * or, if it has none, its encounters. An encounter is therefore billed only once, even if each of its prescriptions
+     * has a separate claim.
      */
     private static Stream<String> billedCare(JsonNode claim, Function<FhirReference, Optional<String>> typeOf) {
         Stream<String> main = claim.has("prescription")

@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Rules that check that a change touches exactly the facts that it modifies, so that two changes to the same fact
- * conflict.
+ * Review rules that prevent a business event, such as billing a treatment, from being recorded twice. They also check
+ * that a change declares exactly the right touches, so that two changes that record the same event conflict.
  */
 public final class UniquenessRules {
     private static final Map<String, String> TYPE_BY_FACT =
@@ -27,7 +27,10 @@ public final class UniquenessRules {
 
     private UniquenessRules() {}
 
-    /** Requires that the change touches each of its entries and all their facts. */
+    /**
+     * Requires that a change declares a touch for each of its resources, and for each business event that they record,
+     * such as paying a claim.
+     */
     public static ReviewRule allFactsTouched() {
         return perEntry(
                 "fact-untouched",
@@ -84,7 +87,10 @@ public final class UniquenessRules {
                         : Stream.empty());
     }
 
-    /** Returns whether the entry has more active duplicates than there are reversals. */
+    /**
+     * Returns whether a claim or claim response duplicates an active one on the card or in the change. Each reversal (a
+     * resource with a negative amount) cancels out one duplicate.
+     */
     private static boolean isDuplicate(CardEntry entry, ProposedChange change, CardState card) {
         Predicate<CardEntry> sameFact = sameFact(entry, change, card);
         List<CardEntry> others = change.activeSiblings(entry, card)
@@ -101,8 +107,8 @@ public final class UniquenessRules {
     }
 
     /**
-     * Returns a predicate for the entries that share a fact with the given one. A claim that bills no care on the card
-     * has no facts, and matches only its exact copies.
+     * Returns a predicate that matches claims for the same care as the given claim, or responses to the same claim as
+     * the given response. A claim that references no care on the card matches only its exact copies.
      */
     private static Predicate<CardEntry> sameFact(CardEntry entry, ProposedChange change, CardState card) {
         if (!entry.type().equals("Claim")) {

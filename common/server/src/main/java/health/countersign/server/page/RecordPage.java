@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Serves the record page at {@code /record/}. Its static files contain no patient data; data is available only with a
- * token.
+ * Serves the web page for viewing patient records at {@code /record/}. Its static files contain no patient data; data
+ * is available only with a token.
  */
 public final class RecordPage {
     private static final String NPM = "org.webjars.npm";

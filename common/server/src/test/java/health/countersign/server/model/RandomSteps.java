@@ -38,14 +38,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Applies random steps to the product and to the model. Each step returns its description for failure messages. */
+/**
+ * Applies random operations, such as links and erasures, to both the real implementation and the reference model. Each
+ * operation returns its description for failure messages.
+ */
 record RandomSteps(Random random, RecordModel model, ConsortiumDriver driver) {
     private static final String PERSON = "\"gender\":\"%s\",\"birthDate\":\"%s\",\"name\":[{\"family\":\"%s\"}]";
     private static final Map<String, String> DEMOGRAPHICS = Map.of(
             "Ines", PERSON.formatted("female", "1967-05-14", "Valtari"),
             "Omar", PERSON.formatted("male", "1994-10-02", "Brekke"));
 
-    /** Registers two people five times. The possible links form a chain, and its middle link joins the two people. */
+    /**
+     * Creates five cards for two patients. Each card may be linked to the next one, so one possible link wrongly joins
+     * the two patients.
+     */
     void register() {
         for (String person : List.of("Ines", "Ines", "Ines", "Omar", "Omar")) {
             Card card = new Card(person + model.cards.size(), person);
@@ -124,7 +130,10 @@ record RandomSteps(Random random, RecordModel model, ConsortiumDriver driver) {
         return "%s %s the consent for %s on %s".formatted(author, active ? "gives" : "ends", reader, card);
     }
 
-    /** Key requests are checked against the real clock and reviews against a fixed one, so the period spans both. */
+    /**
+     * Grants a non-party emergency access to a card. The access period is extended to cover two clocks: key requests
+     * use the real clock, and reviews a fixed one.
+     */
     private String openInEmergency(Card card) {
         String reader = outsider(card);
         EmergencyAccess emergency =
@@ -237,7 +246,10 @@ record RandomSteps(Random random, RecordModel model, ConsortiumDriver driver) {
                 .orElseThrow();
     }
 
-    /** Returns two of the three organizations: a change needs an author and a reviewer. */
+    /**
+     * Returns two of the three organizations at random. A card needs two parties, because a change needs an author and
+     * a reviewer.
+     */
     private List<String> randomParties() {
         Set<String> parties = new TreeSet<>(ORGANIZATIONS);
         parties.remove(pick(ORGANIZATIONS));

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A model of who may read which result. It shares no logic with the product. */
+/** A reference model of which organization may read which Observation. It shares no logic with the production code. */
 final class RecordModel {
     final List<Card> cards = new ArrayList<>();
     final List<Link> links = new ArrayList<>();
@@ -51,13 +51,16 @@ final class RecordModel {
             this.other = other;
         }
 
-        /** A link between different people needs a second organization. */
+        /**
+         * Returns whether the link is in effect. Neither card may be erased, and a link between different patients must
+         * be stated by two organizations.
+         */
         boolean isEffective() {
             return !one.erased && !other.erased && statedBy.size() >= (one.person.equals(other.person) ? 1 : 2);
         }
     }
 
-    /** An Observation, with every organization that has been entitled to it. Revocation is not retroactive. */
+    /** An Observation, with every organization that has ever been allowed to read it. Revocation is not retroactive. */
     static final class Result {
         final String id = UUID.randomUUID().toString();
         final String label;
@@ -84,7 +87,10 @@ final class RecordModel {
         return reachable(card, Link::isEffective);
     }
 
-    /** Returns the cards that an organization with an outdated copy may still treat as one record. */
+    /**
+     * Returns the cards that were ever linked to this card. An organization with outdated data may still treat them as
+     * one record.
+     */
     Set<Card> everLinked(Card card) {
         return reachable(card, link -> link.wasEffective);
     }
@@ -102,14 +108,17 @@ final class RecordModel {
         return reached;
     }
 
-    /** Returns the results of these cards that are not erased. */
+    /** Returns the Observations on these cards that are not erased. */
     Set<Result> results(Set<Card> of) {
         return results.stream()
                 .filter(result -> !result.erased && of.contains(result.card))
                 .collect(Collectors.toSet());
     }
 
-    /** Applies the consents and emergencies that are in force to all linked cards. Call it after each step. */
+    /**
+     * Extends the current consents and emergency access to the Observations of all linked cards. Call it after each
+     * test step.
+     */
     void settle() {
         links.forEach(link -> link.wasEffective |= link.isEffective());
         for (Card card : cards) {

@@ -18,14 +18,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Applies random links, unlinks, consents, emergencies, handovers, erasures and re-imports, and compares every
- * organization's FHIR searches with {@link RecordModel} after each step. Run more seeds with {@code -Dmodel.seeds=100}.
+ * Applies random operations and compares every organization's FHIR searches with {@link RecordModel} after each one.
+ * The operations link and unlink cards, grant consents and emergency access, change parties, erase and re-import. Run
+ * more seeds with {@code -Dmodel.seeds=100}.
  */
 class RecordModelTest extends InMemoryConsortiumTestBase {
     private static final int STEPS = 40;
     private static final Set<String> OUTDATED_COPY = Set.of("no-longer-party", "no-longer-reader");
 
-    /** Other warnings, such as one about a possible duplicate, do not excuse a missing result. */
+    /**
+     * The warning codes that justify a missing search result. Other warnings, such as one about a possible duplicate,
+     * do not.
+     */
     private static final Set<String> EXPLAINS_MISSING_RESULT = Set.of(
             "no-longer-party",
             "no-longer-reader",

@@ -38,7 +38,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the record page's verification on an amended consortium. The service responses are supplied in a file. */
+/**
+ * Tests how the patient record web page verifies the ledger after the consortium's members and keys have changed. The
+ * page's modules read the service's responses from a file.
+ */
 class AmendedRecordTest {
     private static final TestEpoch THIRD = SECOND.next(SECOND.amend()
             .joining(PHARMACY, "medical")
@@ -70,7 +73,10 @@ class AmendedRecordTest {
                 .isEmpty();
     }
 
-    /** Returns candidate amendments for version 4. */
+    /**
+     * Returns signed amendments that each propose version 4 of the consortium document, with different sets of
+     * signatures.
+     */
     private static Stream<Amendment> candidates() {
         Amendment renewal = THIRD.accepted(THIRD.amend().rotatingKeys(INSURER).unsigned(), INSURER);
         Amendment byMost = THIRD.signed(renewal, BILLING, CLINIC, HOSPITAL_A);
@@ -91,8 +97,8 @@ class AmendedRecordTest {
     }
 
     /**
-     * Builds a lane with six changes. Two precede card sequence numbers, the second of them medical, and the fifth is a
-     * handover.
+     * Builds a lane with six changes. The first two were made before card sequence numbers were enabled, and the second
+     * is in the medical section. The fifth is a handover, which gives the card different parties.
      */
     private TestLane handedOver(boolean history) {
         TestLane lane = new TestLane(FIRST, 1).add(FIRST.endorsed(opening)).add(FIRST.endorsed(medical()));
@@ -156,7 +162,8 @@ class AmendedRecordTest {
     }
 
     /**
-     * Returns the transactions of a lane and the ids of those that a verifier rejects when it knows the given epoch.
+     * Returns the transactions of a lane, together with the ids of the invalid ones. The verifier that finds them knows
+     * all epochs up to the given one.
      */
     static Map<String, Object> withVerdicts(TestLane lane, TestEpoch latest) {
         LedgerVerifier verifier =

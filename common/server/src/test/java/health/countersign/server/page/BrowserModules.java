@@ -22,7 +22,7 @@ import java.util.Objects;
 public record BrowserModules(Path directory) {
     private static final String FOLDER = "/record/";
 
-    /** Copies a script to the directory, together with the files that the record page serves. */
+    /** Copies a test script to the directory, together with all files of the patient record web page. */
     public static BrowserModules withVerifier(Path directory, String script) throws IOException {
         for (Map.Entry<String, WebFile> file : RecordPage.FILES.files().entrySet()) {
             Files.write(

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the record page's verification of readers by consent, groups and erasures with the verdicts of the product's
- * verifier.
+ * Tests that the patient record web page and the Java verifier accept the same transactions. Covers data erasure,
+ * atomic groups of changes, and organizations that read a card with the patient's consent.
  */
 class ErasedRecordTest {
     private static final TestEpoch LIMITED_EPOCH =
@@ -69,8 +69,8 @@ class ErasedRecordTest {
     }
 
     /**
-     * Builds a valid lane: two changes, one for a reader by consent, an erasure, a change that requires it, and a group
-     * of two.
+     * Builds a valid lane. After two initial changes, it has a change that the clinic may read by patient consent, a
+     * data erasure, a change that depends on that erasure, and an atomic group of two changes.
      */
     private TestLane honest() {
         EndorsedChange erasure = erasure("medical", false, CLINIC, HOSPITAL_B);
@@ -81,7 +81,9 @@ class ErasedRecordTest {
                 .add(change(grouped(0)), change(grouped(1)));
     }
 
-    /** Builds a lane in which every batch after the common start is invalid, except the last. */
+    /**
+     * Builds a lane that starts with valid batches, continues with a series of invalid ones, and ends with a valid one.
+     */
     private TestLane dishonest() {
         Map<String, Object> lost =
                 Map.of("requires", List.of(ChangeId.of(change().header()).hex()));
@@ -130,7 +132,10 @@ class ErasedRecordTest {
         return Map.of("group", group, "commitment", group.get(index));
     }
 
-    /** Builds an erasure of a card that the clinic has read by consent. */
+    /**
+     * Builds a change that erases a section or the whole card. It lists the clinic, which has read the card with the
+     * patient's consent.
+     */
     private EndorsedChange erasure(String section, boolean wholeCard, OrganizationId... approving) {
         Map<String, Object> scope = Map.of("card", wholeCard, "others", List.of("clinic"));
         return signed(change(Map.of("section", section, "erasure", scope)).header(), approving);

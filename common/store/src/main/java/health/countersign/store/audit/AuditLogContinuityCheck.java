@@ -17,18 +17,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that the access audit log is the one that the organization has always had. Unlike the read model, the log
- * cannot be rebuilt. A service that starts on a different disk, path or database must therefore not start a second log
- * unless it is configured to.
+ * Detects that an organization's access audit log has gone missing. Unlike the read model, the log cannot be rebuilt. A
+ * service that starts on a different disk, path or database must therefore not start a second log unless it is
+ * configured to.
  */
 public record AuditLogContinuityCheck(Session session) {
-    /** A metadata key in the read model. It is set until it is confirmed that no earlier audit log existed. */
+    /**
+     * The metadata key that marks a new audit log as unconfirmed. It is removed once the ledger shows that the
+     * organization had no earlier audit log.
+     */
     private static final String UNCONFIRMED_KEY = "record of reads may not be the first";
 
     /** A table that exists in every version that stores the audit log separately from the read model. */
     private static final String MARKER_TABLE = "repeats";
 
-    /** The number of changes to sample. An active member has authored or approved at least one of that many. */
+    /**
+     * The number of committed changes to sample for earlier activity. An active member has authored or approved at
+     * least one change in a sample of this size.
+     */
     private static final int SAMPLE_SIZE = 5_000;
 
     /**
@@ -109,8 +115,8 @@ public record AuditLogContinuityCheck(Session session) {
      * Confirms that no earlier audit log existed. Call this when the read model has caught up with the ledger, and
      * before this organization seals or writes anything more.
      *
-     * @return the error that forbids further work, if a new audit log was started although this organization was active
-     *     before
+     * @return an error if the organization was active before its current audit log was started; the service must then
+     *     stop working
      */
     public Optional<StoreException> confirm(OrganizationId self) {
         Optional<String> location = new StoreMetadata(session).get(UNCONFIRMED_KEY);
@@ -121,7 +127,7 @@ public record AuditLogContinuityCheck(Session session) {
         return Optional.empty();
     }
 
-    /** Returns whether it is still unconfirmed that no earlier audit log existed. */
+    /** Returns whether the audit log is new and {@link #confirm} has not yet ruled out that an earlier log existed. */
     public boolean isUnconfirmed() {
         return new StoreMetadata(session).get(UNCONFIRMED_KEY).isPresent();
     }
@@ -132,8 +138,8 @@ public record AuditLogContinuityCheck(Session session) {
     }
 
     /**
-     * Returns whether the organization authored or approved a sampled change. Seals alone are not enough, because other
-     * members may always have sealed first.
+     * Returns whether the organization authored or approved any change in a sample of the committed changes. Checking
+     * seals alone would miss an active member, because other members may always have sealed first.
      */
     private boolean hasWritten(OrganizationId self) {
         return session

@@ -20,7 +20,10 @@ public record AuditLogTable(Session session) {
     /** The placeholder card for a patient search that found no patient. */
     public static final CardId NO_PATIENT = new CardId("00000000-0000-0000-0000-000000000000");
 
-    /** Separates a citation from the encounter for which it was requested. */
+    /**
+     * The separator in the audit entry of a citation (fields disclosed as proof of care). It precedes the Encounter for
+     * which the citation was requested.
+     */
     public static final String FOR = " for ";
 
     private static final String SELECT =
@@ -117,7 +120,10 @@ public record AuditLogTable(Session session) {
                 .toList();
     }
 
-    /** Returns the citation entries of all cards after the given sequence number and before the given time. */
+    /**
+     * Returns the audit entries that record a request for a citation (fields disclosed as proof of care), across all
+     * cards. Only entries after the given sequence number and before the given time are included.
+     */
     public List<LoggedAccess> citations(long after, Instant before, int limit) {
         return session.list(
                 SELECT + "WHERE number > ? AND at < ? AND what LIKE 'citation %' ORDER BY number LIMIT ?",
@@ -132,7 +138,10 @@ public record AuditLogTable(Session session) {
         return session.list(SELECT + "WHERE number > ? ORDER BY number LIMIT ?", AuditLogTable::mapRow, number, limit);
     }
 
-    /** Returns the entries after this number that may contain text chosen by a caller. */
+    /**
+     * Returns the audit entries after the given sequence number that may contain text chosen by a caller, such as a
+     * search query.
+     */
     List<LoggedAccess> withFreeText(long after, int limit) {
         return session.list(
                 SELECT + "WHERE number > ? AND (what LIKE '%=%' OR what LIKE '%Patient/%' OR what LIKE 'trace %'"
@@ -142,7 +151,7 @@ public record AuditLogTable(Session session) {
                 limit);
     }
 
-    /** Returns the chain as it was before this entry was added. */
+    /** Returns the length and head of the audit log's hash chain just before the given entry was added. */
     HashChain before(LoggedAccess entry) {
         return session.one(
                         "SELECT number, hash FROM read_records WHERE number = ?",

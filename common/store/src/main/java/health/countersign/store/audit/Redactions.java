@@ -14,19 +14,22 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Redacts audit log entries without changing any hash of the chain. A redacted entry keeps its original hash. A new
- * entry at the end of the chain, the redaction notice, has the number of the redacted entry and a hash of its new text.
+ * Redacts audit log entries without breaking the log's hash chain. A redacted entry keeps its original hash. A
+ * redaction notice is appended to the log; it holds the sequence number of the redacted entry and a hash of its new
+ * text.
  */
 public record Redactions(Session session) {
-    /** Replaces each redacted value. */
+    /** The text that replaces each redacted value. */
     public static final String MARK = "[erased]";
 
-    /** The pseudo card under which redaction notices are listed. */
+    /** The placeholder card id for redaction notices: audit entries that record the redaction of another entry. */
     public static final CardId NOTICES = new CardId("ffffffff-ffff-ffff-ffff-ffffffffffff");
 
     private static final int PAGE_SIZE = 1_000;
 
-    /** Applies a redaction to the entries of all cards. The session must be the store's writer. */
+    /**
+     * Applies a redaction to the audit entries of all cards. Must be called inside a write transaction of the store.
+     */
     public void redactAll(ChangeId erasure, UnaryOperator<AccessEvent> redaction) {
         AuditLogTable log = new AuditLogTable(session);
         List<LoggedAccess> page = log.withFreeText(0, PAGE_SIZE);
@@ -36,7 +39,7 @@ public record Redactions(Session session) {
         }
     }
 
-    /** Applies a redaction to the entries of one card. The session must be the store's writer. */
+    /** Applies a redaction to the audit entries of one card. Must be called inside a write transaction of the store. */
     public void redactCard(CardId card, ChangeId erasure, UnaryOperator<AccessEvent> redaction) {
         AuditLogTable log = new AuditLogTable(session);
         List<LoggedAccess> page = log.of(card, 0, PAGE_SIZE);
@@ -67,7 +70,7 @@ public record Redactions(Session session) {
         log.add(notices);
     }
 
-    /** Returns the text of all redaction notices. */
+    /** Returns the text of all redaction notices: audit entries that record the redaction of another entry. */
     Set<String> notices() {
         return new AuditLogTable(session)
                 .of(NOTICES).stream().map(AccessEvent::what).collect(Collectors.toSet());
@@ -82,8 +85,8 @@ public record Redactions(Session session) {
     }
 
     /**
-     * Builds the text of a redaction notice. Its hash also covers the previous entry, because the original hash can no
-     * longer prove that link.
+     * Builds the text of the audit entry that records a redaction. The hash in this text also covers the preceding
+     * entry, because the redacted entry's original hash can no longer prove which entry precedes it.
      */
     private static String notice(HashChain previous, LoggedAccess entry) {
         return "redaction %d %s"

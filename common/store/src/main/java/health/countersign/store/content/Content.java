@@ -21,13 +21,14 @@ import java.util.stream.Stream;
 /**
  * The decrypted content of a change, which only its readers can see.
  *
- * @param seed 32 random bytes from which the salt of every leaf is derived
+ * @param seed 32 random bytes from which the salts of the content's Merkle tree are derived
  * @param reason the author's reason for the change
- * @param facts the names of the facts that the change touches in addition to its entries, in ascending order
- * @param citations disclosed leaves of the changes that it builds on
+ * @param facts the names of the one-time business events that the change records, such as paying a claim, in ascending
+ *     order
+ * @param citations selected fields of the earlier changes that it builds on, with their Merkle proofs
  */
 public record Content(Bytes seed, String reason, List<Entry> entries, List<String> facts, List<Citation> citations) {
-    /** The maximum number of entries. More would not fit into one record of the event log. */
+    /** The maximum number of entries (FHIR resources) in a change. More would not fit into one Kafka record. */
     public static final int MAX_ENTRIES = 250;
 
     private static final int SEED_BYTES = 32;
@@ -51,7 +52,7 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
             throw new InvalidChangeException("a change must have 1 to " + MAX_ENTRIES + " entries");
         }
         if (names.size() != entries.size() + facts.size()) {
-            throw new InvalidChangeException("a change's content must not contain duplicate entries or facts");
+            throw new InvalidChangeException("a change must not list the same entry or the same fact (a one-time business event," + " such as a payment) twice");
         }
     }
 
@@ -87,8 +88,8 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
         }
 
         /**
-         * Checks that a name fits the tables and their indexes. Review rules validate names too, but a change can be
-         * committed without this organization's approval.
+         * Checks that an entry's type or id fits the database columns and their indexes. Review rules validate these
+         * too, but a change can be committed without this organization's approval.
          */
         private static String requireStorable(String name) {
             if (name.length() > MAX_NAME || name.indexOf('\0') >= 0) {
@@ -104,7 +105,10 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
         return new Content(Bytes.random(SEED_BYTES), reason, entries, List.copyOf(facts), citations);
     }
 
-    /** Returns the names that the change touches under the section's index key: its entries, then its facts. */
+    /**
+     * Returns the names from which the change's touch keys are derived: first its entries, then its facts (one-time
+     * business events, such as paying a claim).
+     */
     public Stream<String> names() {
         return Stream.concat(entries.stream().map(Entry::name), facts.stream());
     }

@@ -18,7 +18,10 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import javax.crypto.Mac;
 
-/** The salted Merkle leaves of a content, to which its header commits. Each entry has seven leaves, in entry order. */
+/**
+ * The Merkle tree over the salted fields of a change's content. The change's header contains a hash of its root. Each
+ * entry has seven leaves, in entry order.
+ */
 public final class ContentLeaves {
     private record Leaf(Bytes random, Bytes value, Digest hash) {}
 
@@ -31,9 +34,9 @@ public final class ContentLeaves {
     }
 
     /**
-     * Computes the leaves of a content.
+     * Computes the Merkle tree of a change's content.
      *
-     * @param resources the parsed entries, in the same order
+     * @param resources the parsed entries, in the same order as in the content
      */
     public static ContentLeaves of(Content content, List<JsonNode> resources) {
         Mac mac = Sha256.mac(content.seed().array());
@@ -55,17 +58,20 @@ public final class ContentLeaves {
         return leaves.size() / Citation.LEAVES_PER_ENTRY;
     }
 
-    /** Returns the commitment that the header contains. */
+    /**
+     * Returns the commitment: the hash of the Merkle root and leaf count, which binds a change's header to this
+     * content.
+     */
     public Digest commitment() {
         return ContentCommitment.of(leaves.size(), tree.root());
     }
 
-    /** Passes the salt and the value of every leaf to the consumer, in order. */
+    /** Passes the salt and the value of every Merkle leaf to the consumer, in order. */
     public void forEach(BiConsumer<Bytes, Bytes> consumer) {
         leaves.forEach(leaf -> consumer.accept(leaf.random(), leaf.value()));
     }
 
-    /** Creates a citation that discloses the given fields of one entry. */
+    /** Creates a citation: the given fields of one entry, with Merkle proofs that they are part of the change. */
     public Citation cite(ChangeId change, int entry, Set<LeafField> fields) {
         List<Citation.Leaf> opened = fields.stream()
                 .sorted()

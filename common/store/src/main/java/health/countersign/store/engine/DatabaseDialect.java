@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 
 /**
- * The operations that differ between the supported databases: obtaining sessions, and beginning and ending the writer's
+ * The operations that differ between the supported databases: obtaining sessions, and beginning and ending write
  * transactions.
  */
 public interface DatabaseDialect extends AutoCloseable {
@@ -21,30 +21,37 @@ public interface DatabaseDialect extends AutoCloseable {
     void release(Session session);
 
     /**
-     * Begins a group of writes. Its transaction is the only one that writes, across all processes that share the store.
+     * Begins a group of writes that become durable together. No other transaction can write meanwhile, in any process
+     * that shares the store.
      *
      * @return whether {@link #rollback} would roll back only this group
      */
     boolean begin(Session writer);
 
     /**
-     * Makes the group durable before returning. A failure means that none of the group is stored, or ever will be.
+     * Makes the current group of writes durable before returning. A failure means that none of these writes is stored,
+     * or ever will be.
      *
-     * @param visible whether readers must see the group
-     * @param onUnknown run each time the database cannot be asked for the outcome; the query is then retried
-     * @return how many milliseconds readers and other writers may be left waiting; 0 if the group is already visible
+     * @param visible whether readers must see the writes
+     * @param onUnknown called each time the database cannot be asked whether the commit succeeded; the query is then
+     *     retried
+     * @return how many milliseconds readers and other writers may be left waiting; 0 if the writes are already visible
      */
     long persist(Session writer, boolean visible, Runnable onUnknown);
 
-    /** Rolls back the current group and ends the transaction. */
+    /** Rolls back the current group of writes and ends the transaction. */
     void rollback(Session writer);
 
     /**
-     * Removes the remains of deleted rows from the store's files, as far as permitted. Call this between transactions.
+     * Removes the leftover bytes of deleted rows from the store's files, as far as the database permits. Call this
+     * between transactions.
      */
     void scrub();
 
-    /** Cancels all waits for the database. A commit outcome that is still unknown stays unknown. */
+    /**
+     * Stops waiting for the database server, so that the store can be closed. If the result of the last commit is
+     * unknown, it is no longer queried.
+     */
     void abortWaits();
 
     @Override

@@ -20,10 +20,10 @@ public final class GroupCommitWriter implements AutoCloseable {
     /** The maximum number of queued writes to add to one group. More would delay the first of them too long. */
     private static final int MAX_GROUP_SIZE = 256;
 
-    /** How long background work waits for urgent work whose transaction it can share. */
+    /** How long a background write waits for an urgent write whose transaction it can share. */
     private static final long BACKGROUND_DELAY_NANOS = 100_000_000;
 
-    /** The minimum interval between groups. Fewer groups cost less. */
+    /** The minimum interval between group commits. Waiting puts more writes into each commit, which is cheaper. */
     private static final long GATHER_NANOS = 10_000_000;
 
     /** The retry delay after a failed attempt to make writes visible to readers. */
@@ -134,7 +134,7 @@ public final class GroupCommitWriter implements AutoCloseable {
         return submit(new Work<>(task, CompletionLevel.DONE_SOMETIME));
     }
 
-    /** Returns a future that completes when the files contain no remains of previously deleted rows. */
+    /** Returns a future that completes when the database files contain no leftover bytes of previously deleted rows. */
     public CompletableFuture<Void> scrub() {
         return submit(new Work<>(session -> null, CompletionLevel.SCRUBBED));
     }
@@ -235,7 +235,10 @@ public final class GroupCommitWriter implements AutoCloseable {
         return (int) works.stream().filter(Work::isUrgent).count();
     }
 
-    /** Waits for more work until the deadline. A store that was idle writes immediately. */
+    /**
+     * Waits for more writes to queue up until the given {@link System#nanoTime} value. After an idle period that time
+     * has already passed, so the write starts immediately.
+     */
     private void gather(long until) {
         long left = until - System.nanoTime();
         while (left > 0 && !closed && !visibilityRequested && queue.size() < MAX_GROUP_SIZE) {
@@ -296,8 +299,8 @@ public final class GroupCommitWriter implements AutoCloseable {
     }
 
     /**
-     * Begins a group. If the write lock is unavailable, also fails the queued work, which would otherwise wait just as
-     * long again.
+     * Begins a group commit. If the database's write lock cannot be acquired, also fails all queued writes, which would
+     * otherwise run into the same timeout.
      */
     private boolean begin(Session session) {
         try {
@@ -309,8 +312,8 @@ public final class GroupCommitWriter implements AutoCloseable {
     }
 
     /**
-     * Fails the queued work, so that it does not wait for the outcome of another group's commit. None of it has been
-     * started.
+     * Fails all queued writes, so that they do not wait while the result of an earlier commit is unknown. None of them
+     * has been started.
      */
     private void rejectQueued() {
         reject(new StoreUnavailableException("the database is not responding", null));

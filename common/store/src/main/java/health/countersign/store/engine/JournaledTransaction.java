@@ -6,11 +6,11 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * The writer's transaction on a SQLite file. It stays open across many groups of writes, because each SQLite commit
- * writes every modified page. A journal makes each group durable in the meantime. Readers see only committed data.
+ * The write transaction on a SQLite file. It stays open across many groups of writes, because each SQLite commit writes
+ * every modified page. A journal file makes each group durable in the meantime. Readers see only committed data.
  *
- * <p>A new transaction first replays the journal of an unfinished one, whose process was killed or in which a later
- * group failed as a whole.
+ * <p>A transaction is left unfinished if its process is killed or a group fails as a whole. The next transaction then
+ * replays the journal first.
  */
 final class JournaledTransaction {
     private static final long MAX_MILLIS = 1_000;
@@ -21,8 +21,8 @@ final class JournaledTransaction {
     private static final long MAX_BYTES = 8_000_000;
     private static final String COMMITS = "commits";
     /**
-     * A statement that changes nothing but takes the write lock. Another writer of the read model, and then of the
-     * audit log, waits until this transaction ends.
+     * A statement that changes nothing but takes the write lock. Other writers of the read model wait until this
+     * transaction ends. They take this lock before they write to the audit log, so those writes wait too.
      */
     private static final String ACQUIRE_LOCK = "DELETE FROM meta WHERE name IS NULL";
 
@@ -41,8 +41,8 @@ final class JournaledTransaction {
     }
 
     /**
-     * Begins a transaction unless one is open. Returns whether it is new, so that a rollback would not undo any
-     * persisted group.
+     * Begins a transaction unless one is already in progress. Returns true if it holds no journaled writes yet, so that
+     * a rollback would undo only the writes that follow.
      */
     boolean begin() {
         if (!open) {
@@ -121,7 +121,7 @@ final class JournaledTransaction {
         end();
     }
 
-    /** Rolls back the transaction. The next transaction replays the groups that were already persisted. */
+    /** Rolls back the transaction. Writes that are already in the journal are replayed by the next transaction. */
     void rollback() {
         try {
             session.control("ROLLBACK");

@@ -52,7 +52,8 @@ record Migrations(Map<String, String> placeholders) {
             "redact_only",
             "",
             "append_only",
-            "")); // the service's role lacks the privileges
+            // PostgreSQL needs no triggers to protect the audit log, because the service's role lacks the privileges
+            ""));
 
     /** The table that records which migrations have been applied. */
     static final String HISTORY = "flyway_schema_history";

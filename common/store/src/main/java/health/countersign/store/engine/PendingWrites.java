@@ -26,7 +26,10 @@ final class PendingWrites {
         }
     }
 
-    /** Notes a write that must not be journaled, so that only a commit can make it durable. */
+    /**
+     * Records that a write was made that must not go into the journal file, so that only a database commit can make it
+     * durable.
+     */
     void requireCommit() {
         commitRequired = true;
     }

@@ -108,7 +108,7 @@ public record PostgresConnections(PostgresSettings settings, Duration maxLockWai
         source.setConnectTimeout(seconds(settings.timeouts().connection()));
         source.setLoginTimeout(seconds(settings.timeouts().connection()));
         source.setTcpKeepAlive(true);
-        // Error details quote rows, and rows hold data that must not be logged.
+        // Disable the server's error details, because they quote rows, and rows hold data that must not be logged.
         source.setLogServerErrorDetail(false);
         return source;
     }

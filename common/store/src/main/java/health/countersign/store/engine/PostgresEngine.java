@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A store in a PostgreSQL database, which several replicas of one service may share. A lock serializes their writers,
  * so that each sees the previous writer's changes, as with a SQLite file. While the server is unavailable, only the
- * current operations fail. Later ones reconnect.
+ * current operations fail. Later operations reconnect.
  */
 public final class PostgresEngine implements DatabaseDialect {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresEngine.class);
@@ -121,7 +121,8 @@ public final class PostgresEngine implements DatabaseDialect {
 
     @Override
     public void scrub() {
-        // The files belong to the server. Only the schema's owner can have them rewritten.
+        // Nothing to do: the data files belong to the PostgreSQL server, and only the schema's owner can have them
+        // rewritten.
     }
 
     @Override
@@ -156,7 +157,10 @@ public final class PostgresEngine implements DatabaseDialect {
         throw new StoreException("the store was closed before the outcome of its last commit was known", null);
     }
 
-    /** Checks the commit mark. Once the write lock is acquired again, the previous transaction has ended. */
+    /**
+     * Returns whether the previous transaction was committed, by reading the marker row that it wrote. Takes the write
+     * lock first, which guarantees that this transaction has ended.
+     */
     private boolean checkCommitMark() {
         Session session = writer();
         try {

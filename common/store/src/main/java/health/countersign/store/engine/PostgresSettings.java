@@ -62,7 +62,7 @@ public record PostgresSettings(
                         + Digest.of(schema.getBytes(UTF_8)).hex().substring(0, 16) + suffix;
     }
 
-    /** A role and its credentials. */
+    /** A PostgreSQL role and its password. */
     public record Login(String user, Optional<Secret> password) {}
 
     /**

@@ -124,7 +124,10 @@ public final class Session implements AutoCloseable {
         return rows;
     }
 
-    /** Runs part of a write in a savepoint, so that a failure rolls back only that part. Must run on the writer. */
+    /**
+     * Runs part of a write in a savepoint, so that a failure rolls back only that part. Must be called inside a write
+     * transaction.
+     */
     public <T> T inSavepoint(Supplier<T> part) {
         int before = pendingWrites.size();
         control("SAVEPOINT part");
@@ -164,7 +167,10 @@ public final class Session implements AutoCloseable {
         rows.forEach(arguments -> pendingWrites.add(sql, arguments));
     }
 
-    /** Executes a batch against the access audit log. Such writes are not journaled and force a commit. */
+    /**
+     * Executes a batch of statements against the access audit log. These writes bypass the write journal, so they force
+     * a database commit.
+     */
     public void updateAuditLog(String sql, List<Object[]> rows) {
         executeEach(sql, rows);
         pendingWrites.requireCommit();

@@ -142,8 +142,8 @@ public final class SqliteEngine implements DatabaseDialect {
     }
 
     /**
-     * Rewrites the files, because free pages, unused parts of other pages, the write-ahead log and the journal all
-     * retain old bytes.
+     * Rewrites the SQLite files to purge deleted data. Otherwise free pages, unused parts of other pages, the
+     * write-ahead log and the journal would all retain old bytes.
      */
     @Override
     public void scrub() {
@@ -206,9 +206,9 @@ public final class SqliteEngine implements DatabaseDialect {
     }
 
     /**
-     * Opens the writer's connection to the audit log, with the read model attached. SQLite commits the two files in
-     * that order. If the second commit fails, the audit log records a read that did not happen, and the read model
-     * contains nothing of the write that was reported as failed.
+     * Opens the write connection to the audit log file, with the read model file attached. SQLite commits the audit log
+     * first. If the read model's commit then fails, the write is reported as failed and the read model is unchanged. At
+     * worst, the audit log records a read that did not happen.
      */
     private static Connection writer(SQLiteDataSource auditLog, StoreSettings.File settings) throws SQLException {
         return connection(

@@ -6,8 +6,8 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
- * Thrown if a store operation failed and had no effect. The outcome is unknown in only one case: the store was closed
- * while it was asking its server whether the last commit succeeded.
+ * Thrown if a store operation failed and had no effect. There is one exception: if the store was closed while checking
+ * whether its last commit succeeded, the effect is unknown.
  */
 public class StoreException extends RuntimeException {
     public StoreException(String message, Throwable cause) {

@@ -41,9 +41,10 @@ public record StoreSettings(
         private static final String VIEW = "view";
 
         /**
-         * Returns the path of the access audit log, which must outlive the read model. It is next to the file, or next
-         * to the file's directory if that is named {@code view}, because people delete that directory as a whole. If
-         * the directory is a separate volume, the log stays inside it, because nothing next to it is persistent.
+         * Returns the path of the access audit log, which must outlive the read model. By default, it is next to the
+         * read model's file. If that file is in a directory named {@code view}, the log is placed one level up, because
+         * operators delete that directory as a whole. If {@code view} is a separate volume, the log stays inside it,
+         * because the parent directory is not persistent.
          */
         public Path auditLogFile() {
             Path directory = file.toAbsolutePath().getParent();
@@ -83,8 +84,8 @@ public record StoreSettings(
     }
 
     /**
-     * Returns whether a new audit log may be started. The setting applies only within a day of its date, because an
-     * operator may forget to remove it and lose the log much later.
+     * Returns whether the setting {@code new-record} permits starting a new audit log. The setting is a date and
+     * applies only within a day of it, because an operator may forget to remove it and lose the log much later.
      */
     public boolean allowsNewAuditLog() {
         LocalDate today = WallClock.system().instant().atOffset(ZoneOffset.UTC).toLocalDate();

@@ -16,18 +16,18 @@ import java.util.zip.CRC32C;
 import org.apache.commons.io.function.Uncheck;
 
 /**
- * A file that records the statements executed since the last commit. Appending is cheaper than a commit, which writes
- * every modified page. Only the holder of the store's single write transaction may use the file.
+ * A file that records the SQL statements executed since the last commit. Appending is cheaper than a commit, which
+ * writes every modified page. Only the owner of the store's single write transaction may use the file.
  *
- * <p>Groups are stored consecutively from the start of the file, each tagged with the number of the commit that it
- * follows. A commit leaves them in place to be overwritten. They are then ignored, because they carry an earlier commit
- * number.
+ * <p>Groups of statements are stored consecutively from the start of the file. Each is tagged with the sequence number
+ * of the preceding commit. After the next commit, old groups stay in the file until they are overwritten. They are
+ * ignored because their tag is outdated.
  */
 final class WriteJournal implements AutoCloseable {
     /** One statement that modified data. */
     record Write(String sql, List<Object> arguments) {}
 
-    /** The size of a group's header: length, checksum and commit number. */
+    /** The size of the header that precedes each group of statements: length, checksum and commit sequence number. */
     private static final int HEADER_BYTES = Integer.BYTES + Integer.BYTES + Long.BYTES;
 
     private static final int INITIAL_BUFFER_BYTES = 8 * 1024;
@@ -49,12 +49,15 @@ final class WriteJournal implements AutoCloseable {
         return new WriteJournal(FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE), durability);
     }
 
-    /** Returns the size in bytes of the groups that follow the last commit. */
+    /** Returns the size in bytes of the statements that were journaled since the last commit. */
     long size() {
         return end;
     }
 
-    /** Reads the groups that follow the given commit, in order. The next group is appended after them. */
+    /**
+     * Reads the groups of statements that were journaled after the given commit, in order. The next append continues
+     * after them.
+     */
     List<List<Write>> readAfter(long commit) throws IOException {
         List<List<Write>> groups = new ArrayList<>();
         end = 0;
@@ -67,7 +70,7 @@ final class WriteJournal implements AutoCloseable {
         return groups;
     }
 
-    /** Appends a group and returns once it is durable. After a failure, no part of the group remains. */
+    /** Appends a group of statements and returns once it is durable. After a failure, no part of the group remains. */
     void append(long commit, List<Write> writes) throws IOException {
         byte[] group = encode(writes);
         ByteBuffer buffer = ByteBuffer.allocate(HEADER_BYTES + group.length)
@@ -85,7 +88,9 @@ final class WriteJournal implements AutoCloseable {
         end += buffer.capacity();
     }
 
-    /** Truncates the stale data that earlier commits have left after the current groups. */
+    /**
+     * Truncates the file after the statements of the current transaction, to remove data left by earlier transactions.
+     */
     void truncateStale() throws IOException {
         file.truncate(end);
         file.force(true);
@@ -106,8 +111,8 @@ final class WriteJournal implements AutoCloseable {
     }
 
     /**
-     * Reads the group at the current end position. Returns null unless a complete group that follows the given commit
-     * is stored there.
+     * Reads the group of statements at file offset {@code end}. Returns null if the group is incomplete or was not
+     * written directly after the given commit.
      */
     private byte[] read(long commit) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);

@@ -23,7 +23,7 @@ public record AttachmentTable(Session session) {
 
     /** The local state of a file, ordered from worst to best. */
     public enum State {
-        /** The file has the expected digest, but does not match the entry's description. */
+        /** The file has the expected digest, but does not decrypt to the size and hash that its entry states. */
         UNREADABLE,
         /** This organization has no file storage. */
         UNKEPT,
@@ -119,8 +119,8 @@ public record AttachmentTable(Session session) {
     }
 
     /**
-     * Schedules another check of the committed files that are marked unreadable. Release 9781805c also marked intact
-     * files as unreadable when a read from the store was cut short, and never served them afterwards.
+     * Schedules another check of the committed files that are marked unreadable. Release 9781805c wrongly marked an
+     * intact file as unreadable if reading it was cut short, and never served it afterwards.
      */
     public void recheckUnreadable() {
         session.update("UPDATE attachments SET state = 'wanted' WHERE state = 'unreadable' AND EXISTS (SELECT 1 FROM"
@@ -143,7 +143,10 @@ public record AttachmentTable(Session session) {
                 file.hex());
     }
 
-    /** Releases the files of changes that ended without a commit and whose deadline was before the given time. */
+    /**
+     * Schedules the deletion of the attachment files of rejected or expired changes whose deadline was before the given
+     * time.
+     */
     public void release(Instant before) {
         String ended = " FROM attachments WHERE open_until < ? AND EXISTS (SELECT 1 FROM proposals p"
                 + " WHERE p.ord = attachments.ord AND p.state IN ('rejected', 'expired'))";

@@ -18,12 +18,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The Patient entries of one card: how they describe the person, and what they state about other cards. */
+/**
+ * Reads the Patient resources of one card: their demographics, their links to other cards, and users' decisions on
+ * whether another card belongs to the same patient.
+ */
 public final class CardIdentity {
     private static final String PATIENT = "Patient";
     private static final List<String> DEMOGRAPHICS = List.of("name", "birthDate", "gender", "multipleBirthInteger");
 
-    /** The author and the change that first made a statement that is still on the card. */
+    /**
+     * The origin of a link or of a same-patient decision that is still on the card: the organization and the change
+     * that first wrote it.
+     */
     record Statement(OrganizationId author, ChangeId change) {}
 
     private final ResourceRepository resources;
@@ -68,24 +74,25 @@ public final class CardIdentity {
                         && resources.onCard(card, Optional.empty(), id).isEmpty());
     }
 
-    /** Returns the cards that a user has decided belong to a different person. */
+    /** Returns the other cards that a user has declared to belong to a different patient. */
     SortedSet<CardId> differentPeople() {
         return cards(patients.stream().map(this::tree).flatMap(PersonDecision.DIFFERENT::references));
     }
 
-    /** Returns the origin of each link to another card. */
+    /** Returns who first wrote each link from this card to the given card, and in which change. */
     List<Statement> links(CardId other) {
         return statements(CardIdentity::linkReferences, other);
     }
 
-    /** Returns the origin of each decision that another card belongs to the same person. */
+    /** Returns who first wrote each decision that the given card belongs to the same patient, and in which change. */
     List<Statement> confirmations(CardId other) {
         return statements(PersonDecision.SAME::references, other);
     }
 
     /**
-     * Returns the demographics of each Patient. A field that a later version omits keeps its last value, so that a
-     * contradiction cannot be hidden by deleting the field. Merge messages often leave nothing but the link.
+     * Returns the demographics of each Patient on the card. A field that a newer version omits keeps its last value, so
+     * that deleting it cannot hide a conflict between linked cards. HL7 merge messages often remove every field except
+     * the link.
      */
     List<JsonNode> descriptions() {
         return patients.stream().<JsonNode>map(this::description).toList();
@@ -102,8 +109,8 @@ public final class CardIdentity {
     }
 
     /**
-     * Returns the origins of the current statements about another card. An organization that updates a Patient and
-     * leaves a statement in place does not become its author.
+     * Returns the author and change that introduced each current link or decision about the given card. An organization
+     * that updates a Patient and leaves the link or decision in place does not become its author.
      */
     private List<Statement> statements(Function<JsonNode, Stream<String>> references, CardId other) {
         Predicate<JsonNode> states = tree -> cards(references.apply(tree)).contains(other);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A link between two cards that both cards declare.
+ * A link that declares that two cards belong to the same patient. Each of the two cards refers to the other.
  *
  * @param card the card with the smaller id
  * @param authors the organizations that declared the link
@@ -15,13 +15,16 @@ import java.util.Set;
 public record CardLink(CardId card, CardId other, State state, Set<OrganizationId> authors, List<String> conflicts) {
     /** The effect of a link. */
     public enum State {
-        /** The cards are read as one. */
+        /** The two cards are shown as one patient record. */
         EFFECTIVE,
-        /** The cards are read as one although they contradict each other: the link predates link reviews. */
+        /**
+         * The two cards are shown as one patient record although their Patients conflict, because the link was created
+         * before links were reviewed.
+         */
         CONTRADICTORY,
-        /** The cards are read separately until a person at another party confirms the link. */
+        /** The two cards are shown separately until a user at another party confirms the link. */
         UNCONFIRMED,
-        /** The cards are read separately until the Patient entries of both have arrived and can be compared. */
+        /** The two cards are shown separately until the Patient entries of both have arrived and can be compared. */
         INCOMPLETE
     }
 

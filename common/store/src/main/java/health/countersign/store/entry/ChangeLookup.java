@@ -49,7 +49,7 @@ public record ChangeLookup(Session session) {
                 limit);
     }
 
-    /** Returns the latest entries of changes that are still open, newest first. */
+    /** Returns the latest entries of changes that are still undecided, newest first. */
     public List<UncommittedEntry> open(int limit) {
         return uncommitted(
                 "p.state IN ('submitted', 'pending', 'endorsed') AND p.ord IN (SELECT ord FROM pending_touches)",

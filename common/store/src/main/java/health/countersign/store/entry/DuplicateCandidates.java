@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stores the pairs of cards whose Patients may describe the same person. The table does not know about links or
- * decisions, so callers must filter out the pairs that are already resolved.
+ * Stores the pairs of cards whose Patients may describe the same person. Callers must filter out the pairs that are
+ * already linked or that a user has declared different, because the table does not record this.
  */
 public record DuplicateCandidates(Session session) {
     private static final double PERCENT = 100;

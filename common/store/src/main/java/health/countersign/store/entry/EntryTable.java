@@ -22,7 +22,10 @@ public record EntryTable(Session session) {
     static final String SELECT = "SELECT " + COLUMNS + " FROM entries e JOIN proposals p ON p.ord = e.ord";
     private static final String CURRENT = "SELECT " + COLUMNS + " FROM current_entries c JOIN entries e"
             + " ON e.ord = c.ord AND e.place = c.place JOIN proposals p ON p.ord = e.ord WHERE c.card = ?";
-    /** Selects by the card's pending touches, because a card may have many entries. */
+    /**
+     * The query for the entries of a card's undecided changes. It finds them through the table of pending touches,
+     * because a card may have too many entries to scan.
+     */
     private static final String PROPOSED = SELECT + " WHERE e.ord IN (SELECT ord FROM pending_touches WHERE card = ?)"
             + " AND p.state IN (?, 'pending', 'endorsed') ORDER BY p.ord, e.place";
 
@@ -120,10 +123,10 @@ public record EntryTable(Session session) {
     }
 
     /**
-     * Returns the entry versions in open proposals, oldest first.
+     * Returns the entry versions in a card's undecided proposals, oldest first.
      *
      * @param includeSubmitted whether to include proposals that this organization has signed and that have not appeared
-     *     in the event log yet
+     *     in Kafka yet
      */
     public List<EntryVersion> proposed(CardId card, boolean includeSubmitted) {
         ProposalState first = includeSubmitted ? ProposalState.SUBMITTED : ProposalState.PENDING;

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /**
- * Finds the cards that belong to one person and are read as one. Two cards are linked if a Patient on each links to a
- * Patient on the other. If the Patients contradict each other, the link takes effect only after a person at another
- * party has confirmed it.
+ * Finds the cards that belong to one patient and are shown as one record. Two cards are linked if a Patient on each
+ * links to a Patient on the other. If the Patients conflict, the link takes effect only after a user at another party
+ * has confirmed it.
  */
 public record JoinedCards(ResourceRepository resources) {
     private static final String PATIENT = "Patient";
@@ -20,12 +20,12 @@ public record JoinedCards(ResourceRepository resources) {
         this(new ResourceRepository(session));
     }
 
-    /** Returns a card and all cards that are read as one with it, in the order of their ids. */
+    /** Returns a card and all cards that are shown as one patient record with it, in the order of their ids. */
     public SortedSet<CardId> of(CardId card) {
         return person(card).cards();
     }
 
-    /** Returns the cards of a card's person, with their links. */
+    /** Returns all cards of the patient to whom the given card belongs, with the links between them. */
     public PersonCards person(CardId card) {
         return new PersonCards(resources, card);
     }
@@ -38,7 +38,7 @@ public record JoinedCards(ResourceRepository resources) {
                 .orElse(Set.of());
     }
 
-    /** Returns the Patient that describes the card's person best: one with an identifier, else the first one. */
+    /** Returns the card's most informative Patient resource: one with an identifier, or else the first one. */
     public Optional<StoredResource> patient(CardId card) {
         return resources.ofCard(card, PATIENT).stream()
                 .min(Comparator.comparing((StoredResource patient) ->
@@ -46,7 +46,10 @@ public record JoinedCards(ResourceRepository resources) {
                         .thenComparing(StoredResource::version));
     }
 
-    /** Returns up to {@code limit} cards after this one with a Patient that has a link, in the order of their ids. */
+    /**
+     * Returns up to {@code limit} cards that have a Patient with a {@code link} element, in id order and starting after
+     * {@code after}.
+     */
     public List<CardId> withLinks(Optional<CardId> after, int limit) {
         return resources
                 .session()

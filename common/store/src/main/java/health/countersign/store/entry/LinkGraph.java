@@ -26,16 +26,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which links take effect among the cards that are reachable from one card. Each link is checked against all
- * cards that it would merge, so a card without demographics cannot serve as a bridge between two people. Trusted links
- * are applied first and the others in ledger order: a new link never displaces an older one.
+ * Decides which same-patient links take effect among the cards that are reachable from one card. Each link is checked
+ * against all cards that it would merge, so that a card without demographics cannot connect two different people.
+ * Trusted links are applied first. The others follow in ledger order, so a new link never displaces an older one.
  */
 final class LinkGraph {
     private static final String DECIDED =
             "A reviewer has decided that two of these records belong to different people.";
 
     /**
-     * A link before its review.
+     * A link between two cards that has not been checked for conflicts yet.
      *
      * @param height the ledger height at which the second card declared the link
      */
@@ -59,7 +59,7 @@ final class LinkGraph {
                 .forEach(this::apply);
     }
 
-    /** Returns a card and the cards that are read as one with it. */
+    /** Returns a card and the linked cards that are shown as one patient record with it. */
     SortedSet<CardId> person(CardId card) {
         return people.computeIfAbsent(card, alone -> new TreeSet<>(Set.of(alone)));
     }
@@ -174,7 +174,10 @@ final class LinkGraph {
         }
     }
 
-    /** Reviews a link between cards that are already merged. It is as trustworthy as the links that merged them. */
+    /**
+     * Determines the state of a link between cards that other links have already merged. Unless a user confirmed it, it
+     * inherits the conflicts of those links.
+     */
     private CardLink reviewRedundant(Edge edge) {
         Set<CardId> merged = person(edge.card());
         List<String> conflicts = links.stream()

@@ -24,8 +24,8 @@ import java.util.Set;
  */
 public record MatchIndex(Session session) {
     /**
-     * A key that more than this many Patients share, such as the birth date January 1, does not narrow the search and
-     * is skipped.
+     * The maximum number of Patients that may share a lookup key. A more common key, such as the birth date January 1,
+     * does not narrow the search and is skipped.
      */
     static final int MAX_PATIENTS_PER_KEY = 200;
 
@@ -34,10 +34,10 @@ public record MatchIndex(Session session) {
     private static final int BATCH_SIZE = 200;
     private static final int DIGEST_LENGTH = 16;
 
-    /** A stored Patient and the result of comparing it with the wanted one. */
+    /** A stored Patient and the result of comparing it with the demographics that are searched for. */
     public record Hit(StoredResource patient, PatientMatch match) {}
 
-    /** Returns the committed Patients that may be the wanted person, best match first. */
+    /** Returns the committed Patients that may match the given demographics, best match first. */
     public List<Hit> find(MatchProfile wanted) {
         return candidates(wanted).stream()
                 .flatMap(version -> compare(wanted, version).stream())
@@ -99,15 +99,16 @@ public record MatchIndex(Session session) {
                         .toList());
     }
 
-    /** Removes the keys and pairs of a Patient version that is no longer current. */
+    /** Removes the lookup keys and the possible duplicates of a Patient version that is no longer current. */
     void remove(Version patient) {
         session.update("DELETE FROM match_keys WHERE ord = ? AND place = ?", patient.ord(), patient.place());
         new DuplicateCandidates(session).remove(patient);
     }
 
     /**
-     * Indexes a batch of the Patients that an earlier release stored. During a rolling upgrade, a replica of that
-     * release can also replace or erase indexed Patients, so the last batch removes their keys and pairs.
+     * Indexes a batch of the Patients that an earlier release stored. The last batch also removes the lookup keys and
+     * possible duplicates of Patients that no longer exist. A replica of the earlier release may have replaced or
+     * erased those during a rolling upgrade.
      *
      * @return whether there may be more Patients to index
      */

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tracks files that may not be referenced by any entry. Only these files are ever deleted, because a read model that is
- * being rebuilt knows few of the files that are still needed.
+ * Tracks attachment files that possibly no entry references. Only files listed here are ever deleted. Deleting all
+ * unreferenced files would be unsafe, because a read model that is being rebuilt lacks most references.
  */
 public record OrphanFileTable(Session session) {
     private static final String DUE = " ON CONFLICT (file) DO UPDATE SET keep_until = 0, attachment = NULL,"
@@ -19,8 +19,8 @@ public record OrphanFileTable(Session session) {
     public record Upload(Attachment attachment, String contentType, String sender) {}
 
     /**
-     * Returns a statement that schedules the files of the selected {@code attachments} rows for immediate deletion,
-     * because these rows no longer reference them.
+     * Returns an SQL statement that schedules the files of the selected {@code attachments} rows for immediate
+     * deletion. Run it before deleting these rows.
      */
     public static String expireNowSql(String fromWhere) {
         return "INSERT INTO loose_files (file, keep_until) SELECT DISTINCT file, 0" + fromWhere + DUE;

@@ -16,7 +16,7 @@ public record PatientIndex(Session session) {
     private static final String OPEN = "p.state IN ('submitted', 'pending', 'endorsed')";
 
     /**
-     * Returns the cards with a committed or still open Patient entry that has the given key, in id order and starting
+     * Returns the cards with a committed or undecided Patient entry that has the given key, in id order and starting
      * after {@code after}. Covers only the cards whose identity section this organization reads.
      */
     public List<CardId> cards(PatientKey key, Optional<CardId> after, int limit) {

@@ -9,7 +9,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The cards that are read as one person, and the links that start or end at them, in one snapshot of the store. */
+/**
+ * The linked cards of one patient, which are shown as one record, and all links that start or end at them. It reflects
+ * one snapshot of the store.
+ */
 public final class PersonCards {
     private final ResourceRepository resources;
     private final CardId start;
@@ -29,9 +32,9 @@ public final class PersonCards {
     }
 
     /**
-     * Returns the cards that consents, handovers and erasures extend to. These are the {@link #cards} except those
-     * reachable only through a contradictory link of an earlier release. Such a link keeps its old effect but gains no
-     * new one.
+     * Returns the linked cards to which a consent, a change of parties or an erasure also applies. These are the {@link
+     * #cards}, except those reachable only through a link whose Patients conflict. An earlier release allowed such
+     * links; they still merge cards for reading, but have no other effect.
      */
     public SortedSet<CardId> undisputed() {
         SortedSet<CardId> reached = new TreeSet<>(Set.of(start));
@@ -47,7 +50,7 @@ public final class PersonCards {
         return reached;
     }
 
-    /** Returns the links, whatever their effect. */
+    /** Returns all links that start or end at these cards, including those that are not in effect. */
     public List<CardLink> links() {
         return graph.links().stream().filter(link -> link.touches(cards)).toList();
     }
@@ -67,8 +70,8 @@ public final class PersonCards {
     }
 
     /**
-     * Returns whether this organization no longer receives a card's changes. Its local copy may then lack the link
-     * back.
+     * Returns whether this organization no longer receives a card's changes. Its copy of that card may then lack the
+     * reverse link to this patient's cards.
      */
     private boolean isOutdated(CardId card) {
         return new PartialCards(resources.session())
@@ -77,7 +80,10 @@ public final class PersonCards {
                                 || cause == PartialCards.Cause.NO_LONGER_READER);
     }
 
-    /** Returns whether another card is neither linked with this person nor known to belong to somebody else. */
+    /**
+     * Returns whether the given card is neither linked to this patient's cards nor declared to belong to a different
+     * patient.
+     */
     public boolean isUndecidedAbout(CardId other) {
         if (cards.contains(other)) {
             return false;

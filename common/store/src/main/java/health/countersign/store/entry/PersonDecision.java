@@ -3,7 +3,10 @@ package health.countersign.store.entry;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.stream.Stream;
 
-/** A person's decision about two cards. It is stored on each card as an extension of a Patient entry. */
+/**
+ * A user's decision on whether two cards belong to the same patient. It is stored on each card as an extension of a
+ * Patient entry.
+ */
 public enum PersonDecision {
     /** The cards describe one person. */
     SAME("same", "https://countersign.health/same-person"),

@@ -9,10 +9,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the people who match a description. All Patients of a card and of its linked cards are one person. */
+/**
+ * Finds the people who match given demographics. All Patient resources on a card and on its linked cards count as one
+ * person.
+ */
 public record PersonMatches(Session session) {
     /**
-     * A person who may be the wanted one.
+     * A person who may match the demographics that are searched for.
      *
      * @param patient the person's Patient that matches best
      * @param cards the card of that Patient and the cards that are linked to it

@@ -150,8 +150,8 @@ public record ResourceIndex(Session session, OrganizationId self) {
     }
 
     /**
-     * Returns an entry's global id, which every organization's server resolves in addition to the local FHIR id.
-     * Entries of other cards use it to refer to the entry.
+     * Returns an entry's global id: an id that is the same at every organization, and that each server accepts in
+     * addition to its local FHIR id. Entries of other cards use it to refer to the entry.
      *
      * @param id the entry's id on its card
      */
@@ -165,7 +165,8 @@ public record ResourceIndex(Session session, OrganizationId self) {
     }
 
     /**
-     * Parses an entry's body. Returns a missing node if it is malformed, which content that others have signed may be.
+     * Parses an entry's body. Returns a missing node if the body is malformed, because another organization can sign
+     * malformed content.
      */
     static JsonNode read(Bytes body) {
         return FhirJson.tryRead(body.array()).orElse(MissingNode.getInstance());
@@ -224,8 +225,8 @@ public record ResourceIndex(Session session, OrganizationId self) {
     private record Entry(String card, String type, String id) {}
 
     /**
-     * Indexes an old entry and restores its modification time, because an upgrade of this program does not modify the
-     * entry.
+     * Indexes an entry that an earlier release stored. Restores its modification time afterwards, because an upgrade
+     * must not make the entry appear modified.
      */
     private void indexLegacy(Entry entry) {
         CardId card = new CardId(entry.card());

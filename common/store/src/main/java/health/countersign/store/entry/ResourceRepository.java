@@ -30,7 +30,7 @@ public record ResourceRepository(Session session) {
     /** One version of an entry, exactly as it was signed. */
     public record Content(ChangeId change, long changed, OrganizationId author, Bytes body) {}
 
-    /** Finds an entry by its logical id or its global id, which every organization's server resolves. */
+    /** Finds an entry by its local FHIR id or by its global id (the id that is the same at every organization). */
     public Optional<StoredResource> find(String type, String name) {
         return session.one(SELECT + "WHERE r.type = ? AND r.name = ?", StoredResource::row, type, name)
                 .or(() -> FhirReference.isGlobalId(name)
@@ -61,7 +61,10 @@ public record ResourceRepository(Session session) {
                                 cause == PartialCards.Cause.READER_ONLY || cause == PartialCards.Cause.NO_LONGER_PARTY);
     }
 
-    /** Returns the amendment that introduced the consortium's latest version, or empty for the first version. */
+    /**
+     * Returns the amendment (the signed update of the consortium document) that introduced the latest version. Returns
+     * empty for the first version.
+     */
     public Optional<Amendment> latestAmendment() {
         EpochTable epochs = new EpochTable(session);
         return epochs.amendmentsAfter(epochs.version(0) - 1).stream().findFirst();
@@ -73,7 +76,10 @@ public record ResourceRepository(Session session) {
         return findInRanges(List.of(GlobalIndexKeys.crossCard(target.type() + "/" + name)), Integer.MAX_VALUE);
     }
 
-    /** Returns the entries of any type with the given logical id or, if there are none, with that global id. */
+    /**
+     * Returns the entries of any type with the given local FHIR id. If there are none, treats the id as a global id,
+     * which is the same at every organization.
+     */
     public List<StoredResource> findByName(String name) {
         List<StoredResource> local =
                 session.list(SELECT + "WHERE r.name = ? ORDER BY r.type", StoredResource::row, name);
@@ -99,7 +105,9 @@ public record ResourceRepository(Session session) {
                 limit);
     }
 
-    /** Returns Consents that have not been checked for copies on linked cards. */
+    /**
+     * Returns the Consents that have not been checked yet for whether they must be copied to the patient's other cards.
+     */
     public List<StoredResource> consentsNotCompared(int limit) {
         return session.list(
                 SELECT + "WHERE r.type = 'Consent' AND r.compared = 0 ORDER BY r.ord, r.place LIMIT ?",
@@ -107,7 +115,7 @@ public record ResourceRepository(Session session) {
                 limit);
     }
 
-    /** Marks the resources as checked against other cards. */
+    /** Marks Patients as checked for duplicates, or Consents as checked for copies on the patient's other cards. */
     public void markCompared(List<StoredResource> resources) {
         session.updateEach(
                 "UPDATE resources SET compared = 1 WHERE ord = ? AND place = ?",
@@ -118,14 +126,17 @@ public record ResourceRepository(Session session) {
                         .toList());
     }
 
-    /** Returns the card that was opened first on the ledger. The result is the same at every organization. */
+    /** Returns the card that was created first on the ledger. The result is the same at every organization. */
     public Optional<CardId> oldest(Collection<CardId> cards) {
         return cards.size() <= 1
                 ? cards.stream().findFirst()
                 : cards.stream().min(Comparator.comparing(this::openingHeight).thenComparing(CardId::value));
     }
 
-    /** Returns the ledger height at which a card was opened, or {@code Long.MAX_VALUE} if it is not open yet. */
+    /**
+     * Returns the ledger height at which a card was created, or {@code Long.MAX_VALUE} if its first change is not
+     * committed yet.
+     */
     private long openingHeight(CardId card) {
         return session.one(
                         "SELECT h.height FROM cards c JOIN changes h ON h.change_id = c.change_id WHERE c.card = ?",
@@ -274,7 +285,7 @@ public record ResourceRepository(Session session) {
                 .orElseThrow();
     }
 
-    /** Returns the entries of which a change created a version. */
+    /** Returns the current version of each entry that the given change wrote. */
     public List<StoredResource> changedBy(ChangeId change) {
         return session.list(
                 SELECT + "JOIN entries e ON e.card = r.card AND e.id = r.id AND e.type = r.type"
@@ -284,8 +295,8 @@ public record ResourceRepository(Session session) {
     }
 
     /**
-     * Returns when a change arrived at this organization, in epoch milliseconds. For a superseded change, returns when
-     * it was appended to the event log.
+     * Returns when a change arrived at this organization, in epoch milliseconds. If all its entries have been replaced
+     * since, returns when it was appended to Kafka.
      */
     public long arrivalTime(ChangeId change) {
         return session.one(

@@ -10,13 +10,13 @@ import java.util.stream.Collectors;
 public record ErasureScopeTable(Session session) {
 
     /**
-     * The cards of one person.
+     * The linked cards of one patient, all of which an erasure must cover.
      *
-     * @param warnings the codes of the warnings that point to further cards
+     * @param warnings the codes of warnings that the patient may have further cards, such as a possible duplicate
      */
     public record Scope(List<CardId> cards, List<String> warnings) {}
 
-    /** Stores a scope under each of its cards, and replaces their earlier scopes. */
+    /** Stores the set of a patient's linked cards under each of these cards, replacing any set stored earlier. */
     public void put(Scope scope) {
         String ids = scope.cards().stream().map(CardId::value).collect(Collectors.joining(" "));
         for (CardId card : scope.cards()) {
@@ -29,7 +29,7 @@ public record ErasureScopeTable(Session session) {
         }
     }
 
-    /** Returns the scope that was last stored for a card. */
+    /** Returns the set of linked cards that was last stored for a card. */
     public Optional<Scope> find(CardId card) {
         return session.one(
                 "SELECT cards, warnings FROM erasure_scopes WHERE card = ?",

@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The strings by which an erased resource is recognized when it is sent again. Their hashes are stored forever, so a
- * change to how they are built makes earlier tombstones useless.
+ * The strings by which an erased resource is recognized when it is sent again. Their hashes are stored forever. If the
+ * way they are built changes, data that was erased earlier is no longer recognized.
  *
  * @param stored the fingerprints to store when the resource is erased
  * @param probes the fingerprints to look up when a resource arrives
  */
 record Fingerprints(List<String> stored, List<String> probes) {
-    /** Elements that differ from one import to the next. */
+    /** The FHIR elements that fingerprints ignore, because they differ from one import to the next. */
     private static final Set<String> VOLATILE = Set.of("id", "meta", "reference");
 
     private static final int NAME_BASED_UUID = 3;
@@ -54,9 +54,10 @@ record Fingerprints(List<String> stored, List<String> probes) {
     }
 
     /**
-     * Returns the fingerprints that recognize the person. An identifier matches unless both name and birth date differ,
-     * because placeholder and family identifiers are shared. Name and birth date alone match if either Patient has no
-     * identifier and both have UUIDs, which may be regenerated for each import.
+     * Returns the fingerprints that recognize an erased patient by demographics. An equal identifier is a match, unless
+     * both name and birth date differ: placeholder and family identifiers are shared between people. Name and birth
+     * date alone match only if one of the two Patients has no identifier and both have a UUID as id. Such ids may be
+     * regenerated for each import.
      */
     static Fingerprints ofPerson(PatientTraits patient) {
         Fingerprints result = new Fingerprints();
@@ -79,9 +80,9 @@ record Fingerprints(List<String> stored, List<String> probes) {
     }
 
     /**
-     * Returns the fingerprints that recognize an entry by its id, a business identifier or its content. Separate
-     * exports reuse local ids, so these match only with the same code and day. Equal content matches unless the sender
-     * gave both entries local ids.
+     * Returns the fingerprints that recognize an erased entry by its id, a business identifier or its content. An id
+     * that is not a UUID matches only together with the same code and day, because separate exports reuse such ids.
+     * Equal content matches only if at least one of the two entries has a UUID.
      */
     static Fingerprints ofEntry(JsonNode resource) {
         String type = resource.path("resourceType").asText();
@@ -94,7 +95,8 @@ record Fingerprints(List<String> stored, List<String> probes) {
         if (!unique) {
             result.add(join(type, "id", id, code, day));
         } else if (type.equals("Observation") && UUID.fromString(id).version() == NAME_BASED_UUID) {
-            // The gateway derives the id from the order and the test, so a repeated test has the id of the erased one.
+            // Include the time. The HL7 gateway derives the id from the lab order and test, so a repeated test has the
+            // same id as the erased one.
             result.add(join(
                     type,
                     "id",
@@ -121,7 +123,10 @@ record Fingerprints(List<String> stored, List<String> probes) {
         probes.add(fingerprint);
     }
 
-    /** Adds a fingerprint that matches only if the condition holds for the erased resource or for the arriving one. */
+    /**
+     * Adds a fingerprint that matches only if {@code condition} was true for the erased resource, or is true for the
+     * incoming resource.
+     */
     private void addIfEither(String fingerprint, boolean condition) {
         stored.add(fingerprint);
         probes.add(fingerprint + "!");

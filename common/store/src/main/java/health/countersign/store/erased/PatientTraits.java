@@ -51,7 +51,10 @@ record PatientTraits(JsonNode patient) {
                 .toList();
     }
 
-    /** Returns each name as its sorted words: family name and first given name, or else the text. */
+    /**
+     * Returns each name of the Patient as normalized words in alphabetical order. Uses the family name and first given
+     * name, or {@code HumanName.text} if both are absent.
+     */
     List<String> names() {
         return values("name")
                 .map(name -> name.has("family") || name.has("given")

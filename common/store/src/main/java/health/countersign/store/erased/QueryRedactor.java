@@ -17,22 +17,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Removes an erased person from audit log entries. In entries of the erased card, the values of all queries are
- * redacted. In other entries, they are redacted only if the query identifies the person. Parameter names are preserved.
+ * Removes an erased patient's data from the search queries in audit log entries. In entries of the erased card, all
+ * query values are redacted. In other entries, they are redacted only if the query identifies the patient. Parameter
+ * names are preserved.
  */
 public final class QueryRedactor {
     private static final String MARK = Redactions.MARK;
 
     /**
-     * These patterns locate the part of an entry that a caller chose: a query string, a traced string, or the id of a
-     * Patient.
+     * Patterns that locate caller-supplied text in an audit entry: a query string, the argument of a trace request, or
+     * the id of a Patient.
      */
     private static final Pattern QUERY = Pattern.compile("(?s)(?!trace )([^?]*\\?|search )(.*)");
 
     private static final Pattern TRACE = Pattern.compile("(?s)trace (.*)");
     private static final Pattern PATIENT_ID = Pattern.compile("(?<=\\bPatient/)[^/?\\s]+");
 
-    /** Parameters that take names. Elsewhere a name such as "Long" or "Day" is an ordinary word. */
+    /**
+     * The search parameters whose values are compared with the patient's name. In other parameters, a name such as
+     * "Long" or "Day" is an ordinary word.
+     */
     private static final Pattern NAME_PARAMETER = Pattern.compile("name|family|given|phonetic|text|content|filter");
 
     private static final Pattern PAGING_PARAMETER = Pattern.compile("_(count|offset|sort|total|summary)");
@@ -40,13 +44,13 @@ public final class QueryRedactor {
     private static final Pattern DATE_PREFIX = Pattern.compile("^(eq|ge|le|ap)(?=\\d{4}-)");
     private static final int MIN_PREFIX_LENGTH = 3;
 
-    /** Shorter ids are counters that many patients share. */
+    /** The minimum length of an id that identifies a patient. Shorter ids are counters that many patients share. */
     private static final int MIN_ID_LENGTH = 4;
 
     private final CardId card;
     private final Set<String> nameWords = new HashSet<>();
 
-    /** Identifiers, ids, birth dates, phone numbers, email addresses and street addresses. */
+    /** The erased patient's identifiers, ids, birth dates, phone numbers, email addresses and street addresses. */
     private final Set<String> values = new HashSet<>();
 
     /**
@@ -74,7 +78,9 @@ public final class QueryRedactor {
                 .forEach(values::add);
     }
 
-    /** Returns the entry without the person's data, or an equal entry if it has none. */
+    /**
+     * Returns the audit entry with the erased patient's data redacted, or an equal entry if it contains no such data.
+     */
     public AccessEvent redact(AccessEvent entry) {
         boolean ownCard = entry.card().equals(card);
         return new AccessEvent(
@@ -127,7 +133,10 @@ public final class QueryRedactor {
                 || (takesNames && PatientTraits.words(value).stream().anyMatch(this::isPartOfName));
     }
 
-    /** FHIR searches match the beginning of a name, or any part of it. */
+    /**
+     * Returns whether a word is part of the erased patient's name. Substrings count, because FHIR searches can match
+     * any part of a name.
+     */
     private boolean isPartOfName(String word) {
         return nameWords.contains(word)
                 || (word.length() >= MIN_PREFIX_LENGTH && nameWords.stream().anyMatch(name -> name.contains(word)));
@@ -167,7 +176,7 @@ public final class QueryRedactor {
         return PatientTraits.normalize(text);
     }
 
-    /** Long queries are stored truncated, possibly within an escape sequence. */
+    /** URL-decodes a query and tolerates incomplete escape sequences, because long queries are stored truncated. */
     private static String decode(String text) {
         return URLDecoder.decode(text.replaceAll("%(?!\\p{XDigit}{2})", "%25"), StandardCharsets.UTF_8);
     }

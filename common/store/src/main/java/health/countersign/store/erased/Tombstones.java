@@ -11,9 +11,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Remembers erased patients and entries by keyed hashes, and recognizes them. Valid for one transaction. */
+/**
+ * Stores keyed hashes (tombstones) of erased patients and entries, and recognizes that data if it is submitted again.
+ * An instance is valid for one transaction.
+ */
 public final class Tombstones {
-    /** Types that describe no patient. New care refers to the same practitioners, places and drugs as erased care. */
+    /**
+     * The resource types that are not remembered as erased, because they describe no patient. New entries may refer to
+     * the same practitioners, places and drugs as erased ones.
+     */
     private static final Set<String> SHARED_TYPES = Set.of(
             "Practitioner",
             "PractitionerRole",
@@ -30,17 +36,22 @@ public final class Tombstones {
         this.table = table;
     }
 
-    /** Opens the tombstones for reading, or returns empty if nothing was ever erased here. */
+    /**
+     * Opens the stored hashes of erased data for reading. Returns empty if this organization has never erased anything.
+     */
     public static Optional<Tombstones> open(Session session) {
         return TombstoneTable.open(session).map(Tombstones::new);
     }
 
-    /** Opens the tombstones for writing. The session must be the store's writer. */
+    /** Opens the stored hashes of erased data for writing. Must be called inside a write transaction of the store. */
     public static Tombstones openOrCreate(Session session) {
         return new Tombstones(TombstoneTable.openOrCreate(session));
     }
 
-    /** Records the card's patient, so that its erased entries are also recognized on another card of that person. */
+    /**
+     * Stores hashes that identify the card's patient, so that the erased entries are also recognized on another card of
+     * that patient.
+     */
     public void addPatient(CardId card, JsonNode patient) {
         PatientTraits traits = new PatientTraits(patient);
         table.add(card, Fingerprints.ofPatientId(traits).stored());
@@ -63,13 +74,13 @@ public final class Tombstones {
         return table.contains(Fingerprints.wholeCard(card));
     }
 
-    /** Returns the cards with an erasure that contained this exact Patient resource. */
+    /** Returns the cards from which this exact Patient resource was erased. */
     public Set<CardId> cardsWithPatient(JsonNode patient) {
         return table.cardsWith(
                 Fingerprints.ofPatientId(new PatientTraits(patient)).probes());
     }
 
-    /** Returns the cards with an erasure that belong to the person whom this Patient describes. */
+    /** Returns the cards that belong to the person described by this Patient and from which data was erased. */
     public Set<CardId> cardsOfPerson(JsonNode patient) {
         Set<CardId> byTraits = table.cardsWith(
                 Fingerprints.ofPerson(new PatientTraits(patient)).probes());

@@ -13,30 +13,33 @@ import health.countersign.store.proposal.VersionTable;
 import java.util.List;
 import java.util.Optional;
 
-/** Stores the open cards and their parties. */
+/** Stores the cards that have been created on the ledger, and their parties. */
 public record CardTable(Session session) {
 
-    /** Returns the parties of a card that is open on the ledger. */
+    /** Returns the parties of a card, or empty if the card has not been created on the ledger. */
     public Optional<Parties> parties(CardId card) {
         return session.one(
                 "SELECT parties FROM cards WHERE card = ?", row -> JsonColumn.parties(row.getBytes(1)), card.value());
     }
 
-    /** Returns the parties of a card that is open, or that a pending proposal would open. */
+    /**
+     * Returns the parties of a card. If the card is not on the ledger yet, returns those of the pending proposal that
+     * would create it.
+     */
     public Optional<Parties> expectedParties(CardId card) {
         return parties(card)
                 .or(() ->
                         openingProposal(card).map(proposal -> proposal.header().parties()));
     }
 
-    /** Returns the first open proposal that would open the card. */
+    /** Returns the first undecided proposal that would create the card. */
     private Optional<StoredProposal> openingProposal(CardId card) {
         return new VersionTable(session)
                 .latest(card, TouchKey.structural(card, TouchKey.CARD))
                 .flatMap(new ProposalTable(session)::find);
     }
 
-    /** Returns the organization that opened a card. */
+    /** Returns the organization that created a card. */
     public Optional<OrganizationId> opener(CardId card) {
         return session.one(
                 "SELECT p.author FROM cards c JOIN proposals p ON p.change_id = c.change_id WHERE c.card = ?",
@@ -57,7 +60,7 @@ public record CardTable(Session session) {
         session.update("UPDATE cards SET parties = ? WHERE card = ?", JsonColumn.bytes(parties), card.value());
     }
 
-    /** Returns the open cards after the given one, in id order. */
+    /** Returns a page of the cards on the ledger, in id order and starting after the given card. */
     public List<CardId> page(Optional<CardId> after, int limit) {
         return session.list(
                 "SELECT card FROM cards WHERE card > ? ORDER BY card LIMIT ?",

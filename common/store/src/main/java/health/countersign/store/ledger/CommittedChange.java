@@ -6,6 +6,6 @@ import health.countersign.domain.LedgerPosition;
 /**
  * A valid change on the ledger.
  *
- * @param place its index in the batch
+ * @param place the change's index within its ledger transaction
  */
 public record CommittedChange(EndorsedChange evidence, LedgerPosition position, int place) {}

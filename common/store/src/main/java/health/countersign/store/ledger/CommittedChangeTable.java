@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Stores the valid changes on the ledger, along with the applied transactions and the violations. */
+/**
+ * Stores the valid changes on the ledger, the ledger transactions that were applied, and the protocol violations found
+ * in them.
+ */
 public record CommittedChangeTable(Session session) {
     private static final String SELECT = "SELECT evidence, lane, seq, transaction_id, height, place FROM changes ";
 
@@ -47,8 +50,8 @@ public record CommittedChangeTable(Session session) {
     public record Receipt(LedgerPosition position, OrganizationId author, List<Approval> approvals) {}
 
     /**
-     * Returns the receipts of all changes of a card. The rest of the evidence is omitted, because a card may have
-     * thousands of changes.
+     * Returns the ledger position, author and approvals of each change of a card. The full headers are omitted, because
+     * a card may have thousands of changes.
      */
     public Map<ChangeId, Receipt> receipts(CardId card) {
         return session.map(
@@ -59,7 +62,8 @@ public record CommittedChangeTable(Session session) {
     }
 
     /**
-     * Returns the sequence number of a card's next change, counting its changes up to the given position in the lane.
+     * Returns the per-card sequence number that the card's next change gets. Only changes in the lane's transactions up
+     * to {@code seq} are counted.
      */
     public CardSequenceNumber nextSequenceNumber(CardId card, long seq) {
         return session.one(

@@ -7,7 +7,7 @@ import health.countersign.store.engine.Session;
 import java.time.Instant;
 import java.util.List;
 
-/** The epochs that the lanes have entered. */
+/** Stores the epochs that each lane has entered. */
 public record EpochTable(Session session) {
 
     /**
@@ -32,7 +32,10 @@ public record EpochTable(Session session) {
                 lane);
     }
 
-    /** Returns the amendments that lane 0 applied after the given version, in order. */
+    /**
+     * Returns the amendments (signed updates of the consortium document) that lane 0 applied after the given version,
+     * in order.
+     */
     public List<Amendment> amendmentsAfter(long version) {
         return session.list(
                 "SELECT amendment FROM epochs WHERE lane = 0 AND version > ? ORDER BY version",

@@ -7,7 +7,10 @@ import health.countersign.domain.Section;
 import health.countersign.store.engine.Session;
 import java.util.Set;
 
-/** Records which organizations have been granted access to a card's earlier content by handovers and consents. */
+/**
+ * Stores which organizations were granted access to a card's earlier content, either by becoming a party or by the
+ * patient's consent.
+ */
 public record HistoryGrantTable(Session session) {
 
     /** Records the organizations to which a committed change grants access to its card. */
@@ -30,7 +33,10 @@ public record HistoryGrantTable(Session session) {
                 change.place());
     }
 
-    /** Returns whether a handover grants access to the section even if it does not share the history. */
+    /**
+     * Returns whether a card's new party may read the section's earlier content even if the card's history is not
+     * shared with it.
+     */
     public static boolean isAlwaysShared(Section section) {
         return section == Section.IDENTITY || section == Section.CONSENT;
     }

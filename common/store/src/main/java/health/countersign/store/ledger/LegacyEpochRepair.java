@@ -12,12 +12,15 @@ import java.util.List;
  */
 public record LegacyEpochRepair(Session session) {
 
-    /** Records that this version found a whole transaction invalid, so that it is not validated again. */
+    /** Records that the current release also found a whole transaction invalid, so that it is not validated again. */
     public void confirm(LedgerPosition fault) {
         new StoreMetadata(session).put(metadataKey(fault.lane()), fault.seq());
     }
 
-    /** Rewinds a lane to before the trailing invalid transactions that an earlier release recorded. */
+    /**
+     * Rewinds a lane's head if the lane ends with transactions that an earlier release marked as invalid, so that they
+     * are validated again.
+     */
     public void rewind(int lane, String genesis) {
         long confirmed = new StoreMetadata(session).number(metadataKey(lane));
         List<Long> faults = session.list(

@@ -90,20 +90,20 @@ public record MissingContents(Session session) {
     }
 
     /**
-     * Schedules another backfill. Call this when the organization reads more sections than before, so that their
-     * missing contents are recorded.
+     * Schedules another scan of all committed changes for missing content. Call this when the organization gains read
+     * access to more sections.
      */
     public void resetBackfill() {
         new StoreMetadata(session).remove(BACKFILL_DONE_KEY);
     }
 
     /**
-     * Runs one batch of the one-time backfill. It records the missing contents that an earlier version of this program
-     * left in the store, or that this organization could not read before.
+     * Runs one batch of the one-time scan for committed changes whose content is missing. The scan finds changes that
+     * an earlier release did not track, and changes that this organization was not allowed to read before.
      *
      * @param after the result of the previous call
      * @param reads tests whether this organization is entitled to read a change
-     * @return the change id from which to continue; empty when the backfill is complete
+     * @return the change id from which to continue; empty when the scan is complete
      */
     public Optional<ChangeId> backfill(Optional<ChangeId> after, Predicate<Header> reads) {
         if (new StoreMetadata(session).get(BACKFILL_DONE_KEY).isPresent()) {

@@ -10,11 +10,11 @@ import java.util.Locale;
  * is not mistaken for data that does not exist.
  */
 public record PartialCards(Session session) {
-    /** The reason why a card is partial. */
+    /** The reason why this organization has only a part of a card. */
     public enum Cause {
-        /** The card was handed over to this organization without its history. */
+        /** This organization became a party of an existing card without receiving the card's history. */
         HISTORY_NOT_SHARED,
-        /** The card was handed over to other parties. This organization retains the content written until then. */
+        /** This organization was removed from the card's parties. It retains the content written until then. */
         NO_LONGER_PARTY,
         /** This organization is not a party. It reads the card, or has read it, by the patient's consent. */
         READER_ONLY,

@@ -51,7 +51,10 @@ public record SectionKeyTable(Session session) {
                 keys.section().array());
     }
 
-    /** Stores the index key that a handover delivers. */
+    /**
+     * Stores a section's index key (from which touch keys are derived). A new party receives it with the change that
+     * adds it to the card.
+     */
     public void addIndex(CardId card, Section section, ChangeId handover, Bytes index) {
         session.update(
                 "INSERT INTO index_keys (card, section, change_id, index_key) VALUES (?, ?, ?, ?)"
@@ -63,8 +66,8 @@ public record SectionKeyTable(Session session) {
     }
 
     /**
-     * Returns a section's index key from the latest committed change that delivered section keys or, failing that, from
-     * a handover.
+     * Returns a section's index key, from which touch keys are derived. It comes from the latest committed change that
+     * delivered section keys, or else from a change that gave the card new parties.
      */
     public Optional<Bytes> index(CardId card, Section section) {
         return committedIndex("section_keys", card, section).or(() -> committedIndex("index_keys", card, section));

@@ -1,2 +1,5 @@
-/** The tables that mirror the ledger: lanes, cards, committed changes, amendments and section keys. */
+/**
+ * The tables that mirror the ledger: lanes, cards, committed changes, versions of the consortium document, and section
+ * keys.
+ */
 package health.countersign.store.ledger;

@@ -7,13 +7,16 @@ import health.countersign.store.engine.Session;
 import java.util.List;
 
 /**
- * Holds batch drafts until this organization has applied the transactions that precede them. Only a few drafts are
- * stored per lane.
+ * Stores batch drafts (unsigned ledger transactions) that arrive before this organization has applied the preceding
+ * transactions. Only a few drafts are stored per lane.
  */
 public record DeferredBatchDrafts(Session session) {
     private static final int MAX_PER_LANE = 8;
 
-    /** Stores a draft. If the lane has too many, the one with the highest sequence number is dropped. */
+    /**
+     * Stores a draft (an unsigned ledger transaction). If its lane has too many drafts, the one with the highest
+     * sequence number is dropped.
+     */
     public void add(BatchDrafted drafted) {
         int lane = drafted.batch().lane();
         session.update(
@@ -30,12 +33,12 @@ public record DeferredBatchDrafts(Session session) {
                 MAX_PER_LANE);
     }
 
-    /** Returns whether a lane has any deferred drafts. */
+    /** Returns whether any drafts (unsigned ledger transactions) of the lane are waiting to be validated. */
     public boolean hasDrafts(int lane) {
         return session.exists("SELECT 1 FROM early_drafts WHERE lane = ?", lane);
     }
 
-    /** Returns the drafts for the given sequence number of a lane. */
+    /** Returns the stored drafts (unsigned ledger transactions) for the given sequence number of a lane. */
     public List<BatchDrafted> at(int lane, long seq) {
         return session.list(
                 "SELECT event FROM early_drafts WHERE lane = ? AND seq = ?",
@@ -44,7 +47,10 @@ public record DeferredBatchDrafts(Session session) {
                 seq);
     }
 
-    /** Removes the drafts up to a sequence number, because they have been validated or are obsolete. */
+    /**
+     * Removes a lane's drafts (unsigned ledger transactions) up to a sequence number, because they have been validated
+     * or are obsolete.
+     */
     public void removeUpTo(int lane, long seq) {
         session.update("DELETE FROM early_drafts WHERE lane = ? AND seq <= ?", lane, seq);
     }

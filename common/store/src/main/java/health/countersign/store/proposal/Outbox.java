@@ -12,7 +12,7 @@ public record Outbox(Session session) {
     private static final String FAILED =
             "SELECT 1 FROM proposals p WHERE p.change_id = outbox.change_id AND p.state IN ('rejected', 'expired')";
 
-    /** A record exactly as it is sent, both initially and on every resend. */
+    /** A Kafka record with a signed proposal, byte for byte as it is sent initially and on every resend. */
     public record OutboxRecord(ChangeId change, int lane, CardId card, Bytes record) {}
 
     public void add(OutboxRecord parcel) {

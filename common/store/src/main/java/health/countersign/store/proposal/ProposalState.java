@@ -8,7 +8,7 @@ public enum ProposalState {
     SUBMITTED,
     /** In the event log, waiting for its quorum. */
     PENDING,
-    /** The validator reports that the quorum is complete. The change still has to be sealed and committed. */
+    /** The validator reports that the change has enough approvals. It still has to be sealed and committed. */
     ENDORSED,
     /** On the ledger and valid. */
     COMMITTED,

@@ -104,8 +104,8 @@ public record ProposalTable(Session session) {
     }
 
     /**
-     * Returns whether the proposal was signed with this store. A proposal that is known only from the event log may
-     * already have been resubmitted by an earlier store.
+     * Returns whether the proposal was signed by a service that used this database. If the database was rebuilt, the
+     * proposal is known only from Kafka and may already have been resubmitted.
      */
     public boolean isSignedLocally(ChangeId change) {
         return session.exists("SELECT 1 FROM proposals WHERE change_id = ? AND made_here = 1", change.hex());
@@ -148,8 +148,8 @@ public record ProposalTable(Session session) {
     }
 
     /**
-     * Records that a known proposal appeared in the event log, possibly again after the log lost it. A proposal that
-     * expired without an outcome event and was not resubmitted is reopened.
+     * Records that a stored proposal appeared in Kafka, possibly for a second time after Kafka lost it. If it was
+     * marked as expired without an event from the validator and has not been resubmitted, it becomes pending again.
      */
     public void markLogged(Proposal proposal, Instant appended) {
         String change = proposal.id().hex();
@@ -202,8 +202,8 @@ public record ProposalTable(Session session) {
                 change.hex());
         if (ended == 1) {
             new VersionTable(session).removePending(change);
-            // A withdrawn proposal is never resent, because others could approve it. Other proposals stay in the outbox
-            // for a while.
+            // Remove a withdrawn proposal from the outbox at once: if it were resent, others could approve it. Other
+            // failed proposals stay there for a while.
             if (new ReviewResponseTable(session).own(change).isPresent()) {
                 new Outbox(session).remove(change);
             }
@@ -212,8 +212,8 @@ public record ProposalTable(Session session) {
     }
 
     /**
-     * Marks a proposal as expired without an outcome. Use this if it has ended but its outcome event is no longer
-     * available.
+     * Marks a proposal as expired. Use this if it will never be committed, but Kafka no longer retains the validator's
+     * rejection or expiry event.
      */
     public void expireWithoutOutcome(ChangeId change) {
         session.update(
@@ -223,7 +223,10 @@ public record ProposalTable(Session session) {
         new Outbox(session).remove(change);
     }
 
-    /** Returns and removes the outcome event that arrived before its proposal, if any. */
+    /**
+     * Returns and removes the validator's rejection or expiry event for a change, if that event arrived before the
+     * proposal itself.
+     */
     public Optional<Event> takeEarlyOutcome(ChangeId change) {
         Optional<Event> early = session.one(
                 "SELECT event FROM early_outcomes WHERE change_id = ?",
@@ -241,7 +244,10 @@ public record ProposalTable(Session session) {
         session.update("UPDATE proposals SET content = ? WHERE change_id = ?", content.wire(), change.hex());
     }
 
-    /** Stores the ciphertext of a change that this organization could not read before and now may. */
+    /**
+     * Stores the ciphertext of a change that this organization could not read before, and marks its content as waiting
+     * to be decrypted.
+     */
     public void reopen(ChangeId change, Bytes ciphertext) {
         session.update(
                 "UPDATE signed_proposals SET ciphertext = ?"

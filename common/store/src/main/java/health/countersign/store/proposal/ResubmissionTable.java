@@ -10,13 +10,20 @@ import java.util.Optional;
 public record ResubmissionTable(Session session) {
     private static final String ORD = "(SELECT ord FROM proposals WHERE change_id = ?)";
 
-    /** Registers a proposal for resubmission, with the review period of each attempt. */
+    /**
+     * Registers a proposal for automatic resubmission.
+     *
+     * @param reviewPeriod how long reviewers have to respond to each attempt
+     */
     public void add(ChangeId change, Duration reviewPeriod) {
         session.update(
                 "INSERT INTO repeats (ord, millis) VALUES (" + ORD + ", ?)", change.hex(), reviewPeriod.toMillis());
     }
 
-    /** Returns the review period of each attempt, or empty if the proposal is not resubmitted. */
+    /**
+     * Returns how long reviewers have to respond to each attempt, or empty if the proposal is not registered for
+     * resubmission.
+     */
     public Optional<Duration> find(ChangeId change) {
         return session.one(
                 "SELECT millis FROM repeats WHERE ord = " + ORD,
@@ -25,14 +32,16 @@ public record ResubmissionTable(Session session) {
     }
 
     /**
-     * A proposal that ended and has not been resubmitted yet.
+     * A proposal that was rejected or expired and has not been resubmitted yet.
      *
      * @param resubmissions the number of earlier resubmissions
-     * @param reviewPeriod the review period of the attempt
+     * @param reviewPeriod how long reviewers had to respond
      */
     public record FailedProposal(ChangeId change, int resubmissions, Duration reviewPeriod) {}
 
-    /** Returns the proposals that ended and have not been resubmitted yet, oldest first. */
+    /**
+     * Returns the registered proposals that were rejected or expired and have not been resubmitted yet, oldest first.
+     */
     public List<FailedProposal> ended() {
         return session.list(
                 "SELECT p.change_id, r.times, r.millis FROM repeats r JOIN proposals p ON p.ord = r.ord"
@@ -41,12 +50,15 @@ public record ResubmissionTable(Session session) {
                         new ChangeId(row.getString(1)), row.getInt(2), Duration.ofMillis(row.getLong(3))));
     }
 
-    /** Returns whether the proposal is registered and is the first attempt. */
+    /** Returns whether the proposal is registered for resubmission and is not itself a resubmission. */
     public boolean isFirstAttempt(ChangeId change) {
         return session.exists("SELECT 1 FROM repeats WHERE times = 0 AND ord = " + ORD, change.hex());
     }
 
-    /** Replaces an ended proposal with its resubmission, if the ended one is registered. */
+    /**
+     * Transfers the registration of a rejected or expired proposal to the proposal that resubmits it. Does nothing if
+     * the failed proposal is not registered.
+     */
     public void replace(ChangeId ended, ChangeId replacement) {
         session.update(
                 "UPDATE repeats SET times = times + 1, ord = " + ORD + " WHERE ord = " + ORD,

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Stores the review responses from the event log, and this organization's own responses as it created them. */
+/** Stores the approvals and refusals read from Kafka, and separately those that this organization has signed. */
 public record ReviewResponseTable(Session session) {
 
     /**

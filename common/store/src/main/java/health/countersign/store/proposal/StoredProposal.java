@@ -50,21 +50,25 @@ public record StoredProposal(
     }
 
     /**
-     * Returns whether the proposal ended without being refused: it expired, or a change that it requires was rejected.
+     * Returns whether the proposal failed although no reviewer refused it: it expired, or a change that it requires was
+     * rejected.
      */
     public boolean endedUnopposed() {
         return state == ProposalState.EXPIRED
                 || rejection().filter(RequirementRejected.class::isInstance).isPresent();
     }
 
-    /** Returns the change whose rejection caused this one's: a required change or a member of its group. */
+    /**
+     * Returns the other change whose rejection caused this proposal's rejection: a change that it requires, or one that
+     * must be committed together with it.
+     */
     public Optional<ChangeId> rejectedRequirement() {
         return rejection()
                 .filter(RequirementRejected.class::isInstance)
                 .map(required -> ((RequirementRejected) required).requirement());
     }
 
-    /** Returns whether the proposal was rejected because of a refusal. */
+    /** Returns whether the proposal was rejected because an organization refused it. */
     public boolean isRefused() {
         return rejection().filter(Refused.class::isInstance).isPresent();
     }

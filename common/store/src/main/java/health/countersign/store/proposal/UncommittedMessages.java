@@ -25,17 +25,20 @@ import java.util.function.ToIntFunction;
 public record UncommittedMessages(Session session) {
 
     /**
-     * One signed message.
+     * A message that this organization signed and may have to resend.
      *
-     * @param topic the topic to which it is sent
+     * @param topic the Kafka topic to which it is sent
      * @param card the card, if the message is a proposal
-     * @param id the change id, or the message of the batch
-     * @param settled whether the change has ended, so that the message needs resending only if the event log is
-     *     truncated
+     * @param id the change id, or the hash of the batch to be signed
+     * @param settled whether the change is committed, rejected or expired; the message then needs resending only if
+     *     Kafka loses records
      */
     public record SignedMessage(Topic topic, int lane, Optional<CardId> card, String id, boolean settled) {}
 
-    /** Stores this organization's seal or objection for a lane's next batch, replacing the previous one. */
+    /**
+     * Stores this organization's seal or objection (a signed statement that the batch is invalid) for a lane's next
+     * batch, replacing the previous one.
+     */
     public void putBatchEvent(Event event) {
         var batch = event instanceof BatchSealed sealed
                 ? sealed.seal().batch()
@@ -78,8 +81,8 @@ public record UncommittedMessages(Session session) {
     }
 
     /**
-     * Returns the withdrawals of proposals that this organization withdrew successfully. If the event log lost a
-     * withdrawal, others could still approve the proposal.
+     * Returns the messages with which this organization withdrew its own proposals. They may need resending: if Kafka
+     * lost a withdrawal, others could still approve the proposal.
      *
      * @param since the append time of the oldest proposal that others could still approve
      */

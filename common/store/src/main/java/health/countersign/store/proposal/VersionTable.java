@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Tracks, for each touch key, the change that created its current version and the open proposals that would create the
- * next one.
+ * Tracks, for each touch key, the change that created its current version and the undecided proposals that would create
+ * the next one.
  */
 public record VersionTable(Session session) {
     private record Pending(ChangeId change, String base) {}
@@ -35,8 +35,9 @@ public record VersionTable(Session session) {
     }
 
     /**
-     * Returns the version that a new change should build on. Starts at the committed version and follows the earliest
-     * open proposal on each base.
+     * Returns the version of a touch key that a new change should build on. Starts at the committed version and follows
+     * the chain of undecided proposals that build on it. If several build on the same version, the earliest is
+     * followed.
      */
     public Optional<ChangeId> latest(CardId card, TouchKey key) {
         return latest(card, key, any -> true);
@@ -62,7 +63,7 @@ public record VersionTable(Session session) {
         return latest;
     }
 
-    /** Returns whether the given change is open and touches the key. */
+    /** Returns whether the given change is undecided and touches the key. */
     public boolean isPending(CardId card, TouchKey key, ChangeId change) {
         return session.exists(
                 "SELECT 1 FROM pending_touches WHERE card = ? AND touch = ? AND change_id = ?",

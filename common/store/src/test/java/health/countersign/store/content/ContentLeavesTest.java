@@ -81,8 +81,8 @@ class ContentLeavesTest {
     }
 
     /**
-     * Returns citations that place the leaf at every position of a content that claims to have the given number of
-     * entries.
+     * Returns one citation (a Merkle proof) for every position in a content with the given number of entries. Each
+     * claims that the given Merkle leaf is at that position.
      */
     private static List<Citation> atEveryPosition(Leaf leaf, int entries) {
         List<Citation> shown = new ArrayList<>();

@@ -19,13 +19,14 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the commitment of content format version 1 never changes. If a test fails, fix the product and leave the
- * vectors, which an independent program generated. docs/reference/protocol.md describes how to introduce a version 2.
+ * Checks that the content hash (commitment) of format version 1 never changes. If a test fails, fix the production code
+ * and not the test vectors, which an independent program generated. docs/reference/protocol.md describes how to
+ * introduce a version 2.
  */
 class ContentVersionTest {
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** A resource and the expected values of its code, period, encounter and patient leaves. */
+    /** A resource and the expected values of its Merkle leaves for code, period, encounter and patient. */
     private record Vector(JsonNode resource, List<String> leaves) {}
 
     @Test
@@ -57,7 +58,10 @@ class ContentVersionTest {
         assertThat(ContentLeaves.of(content, resources).commitment().hex()).isEqualTo(Vectors.COMMITMENT_OF_ALL_TYPES);
     }
 
-    /** A type that is in only one of the two tables could be written but never read again. */
+    /**
+     * Checks that content format version 1 covers exactly the resource types that a card may hold. A type that is
+     * missing from either list could be written but never read again.
+     */
     @Test
     void version1HasEveryTypeThatACardHolds() throws IOException {
         Set<String> types = new TreeSet<>();

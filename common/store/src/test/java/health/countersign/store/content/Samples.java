@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** Contents and headers for tests. */
+/** Sample contents and headers of changes, for tests. */
 final class Samples {
     static final Bytes SEED = Bytes.of(new byte[32]);
 

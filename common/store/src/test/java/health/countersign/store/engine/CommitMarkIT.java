@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class CommitMarkIT {
 
     /**
-     * A trigger that delays the commit by two seconds for a slow name, and makes it fail for the name {@code refused}.
+     * A trigger that delays the commit by two seconds if a row's name starts with {@code slow}, and makes it fail if
+     * the name is {@code refused}.
      */
     private static final String SLOW_COMMIT = """
             CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS

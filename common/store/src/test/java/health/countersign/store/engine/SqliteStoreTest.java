@@ -46,7 +46,7 @@ class SqliteStoreTest extends StoreContract {
         return StoreSettings.sqlite(file(), Durability.PROCESS);
     }
 
-    /** The program's README says that this directory may be deleted. */
+    /** Empties the read model's directory, which the README allows operators to delete. */
     @Override
     protected void deleteReadModel() throws Exception {
         PathUtils.cleanDirectory(file().getParent());
@@ -184,7 +184,7 @@ class SqliteStoreTest extends StoreContract {
         executor.shutdown();
     }
 
-    /** The first release stored its audit entries in the read model. */
+    /** Checks that audit entries are migrated from the read model, where the first release stored them. */
     @Test
     void migratesAuditEntriesOfFirstRelease() throws Exception {
         Path file = directory.resolve("old").resolve("view.db");

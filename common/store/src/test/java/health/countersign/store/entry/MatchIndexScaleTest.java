@@ -50,7 +50,10 @@ class MatchIndexScaleTest {
         assertThat(compared.getMax()).isLessThan(500);
     }
 
-    /** Only the keys decide which Patients a lookup compares, so the Patients themselves are not stored. */
+    /**
+     * Adds only the Patients' lookup keys to the index. The Patients are not stored, because the keys alone decide
+     * which ones a lookup compares.
+     */
     private static void addKeys(MatchIndex index, List<JsonNode> patients) {
         for (int number = 0; number < patients.size(); number++) {
             index.addKeys(new Version(number + 1, 0), MatchProfile.of(patients.get(number)));

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Measures blocking and scoring together on public test sets. docs/reference/matching.md describes the method. */
+/**
+ * Measures the accuracy of patient matching (candidate selection and scoring together) on public test sets.
+ * docs/reference/matching.md describes the method.
+ */
 class MatchingAccuracyTest {
     private static final String COMMA_OUTSIDE_QUOTES = ",(?=([^\"]*\"[^\"]*\")*[^\"]*$)";
 

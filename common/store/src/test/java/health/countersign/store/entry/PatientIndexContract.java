@@ -66,7 +66,10 @@ public abstract class PatientIndexContract extends AuditLogContract {
         assertThat(findCards(PatientKey.ofIdentifier("refused"))).isEmpty();
     }
 
-    /** An expired Patient may be proposed again. Until then, readers find the card but writers do not. */
+    /**
+     * Checks that a Patient whose proposal expired is found only by lookups that include expired proposals. Reads use
+     * such lookups; writes do not, until the Patient is proposed again.
+     */
     @Test
     void expiredPatientIsFoundOnlyByReaders() throws Exception {
         write(session -> {

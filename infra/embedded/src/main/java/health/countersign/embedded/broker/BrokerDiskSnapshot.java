@@ -16,7 +16,10 @@ import org.apache.commons.io.function.Uncheck;
  * acknowledged records that the operating system had not yet flushed.
  */
 public record BrokerDiskSnapshot(Path data, Path copy) {
-    /** The controllers' metadata log and vote state. Kafka syncs every write to it, so it survives a power failure. */
+    /**
+     * The directory of the KRaft controller's metadata log and vote state. Kafka syncs every write to it, so it
+     * survives a power failure.
+     */
     private static final String METADATA_LOG = "__cluster_metadata-0";
 
     /** Copies a broker's data. The broker should be paused, so that all files are from the same moment. */
@@ -28,7 +31,8 @@ public record BrokerDiskSnapshot(Path data, Path copy) {
             try {
                 if (Files.isDirectory(each)) {
                     Files.createDirectories(to);
-                } else if (!each.toString().endsWith("index")) { // large and empty; Kafka rebuilds them
+                } else if (!each.toString().endsWith("index")) {
+                    // Skip index files: they are large and mostly empty, and Kafka rebuilds them.
                     Files.createDirectories(to.getParent());
                     Files.copy(each, to);
                 }

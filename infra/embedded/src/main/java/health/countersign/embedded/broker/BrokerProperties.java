@@ -65,8 +65,8 @@ final class BrokerProperties {
                 .set("group.min.session.timeout.ms", 1_000)
                 .set("group.consumer.min.session.timeout.ms", 1_000)
                 .set("group.consumer.min.heartbeat.interval.ms", 250)
-                // After a kill, the controller waits this long before the same broker can register again. The timeout
-                // must also be long enough that a busy machine is not considered dead.
+                // After the broker is killed, the controller waits for this timeout before the broker can register
+                // again. It is short for quick restarts, but long enough that a busy machine is not considered dead.
                 .set("broker.session.timeout.ms", 6_000)
                 .set("broker.heartbeat.interval.ms", 500)
                 .set("metadata.max.idle.interval.ms", 5_000)
@@ -86,7 +86,10 @@ final class BrokerProperties {
                 .set("log.preallocate", false);
     }
 
-    /** Disables expiry unless a topic configures it, because a laptop may be switched off for a month. */
+    /**
+     * Keeps records indefinitely, unless a topic sets its own retention, and offsets for ten years. A laptop may be
+     * switched off for a month.
+     */
     private BrokerProperties unlimitedRetention() {
         return set("log.retention.ms", -1)
                 .set("log.retention.bytes", -1)

@@ -26,14 +26,14 @@ import org.slf4j.LoggerFactory;
 import scala.Tuple2;
 
 /**
- * A combined controller and broker like {@link KafkaRaftServer}, except that the broker starts only after the
- * controller has fenced its previous registration.
+ * A combined Kafka controller and broker, like {@link KafkaRaftServer}. The difference is that the broker starts only
+ * after the controller has fenced the registration from its previous run.
  *
- * <p>After a kill, the metadata still names the broker as leader of every partition. A broker that starts with this
- * metadata immediately completes the transactions from before the kill. While the controller revokes and reassigns its
- * partitions, the broker treats leaderless partitions as deleted and never writes their transaction markers (Kafka
- * 4.3.1, {@code KRaftMetadataCache.getPartitionLeaderEndpoint}). The offsets of such a transaction stay pending
- * forever, which blocks any consumer that waits for them.
+ * <p>This avoids a problem after a kill, when the metadata still names the broker as leader of every partition. A
+ * broker that starts with this metadata immediately completes the transactions from before the kill. Meanwhile the
+ * controller revokes and reassigns its partitions. The broker treats leaderless partitions as deleted and never writes
+ * their transaction markers (Kafka 4.3.1, {@code KRaftMetadataCache.getPartitionLeaderEndpoint}). The offsets of such a
+ * transaction stay pending forever, which blocks any consumer that waits for them.
  */
 final class KafkaNode implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 120;

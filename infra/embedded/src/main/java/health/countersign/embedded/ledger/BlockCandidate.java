@@ -4,21 +4,24 @@ import health.countersign.ledger.Transaction;
 import java.util.List;
 
 /**
- * Transactions whose valid members are committed in one block, in the given order.
+ * Transactions that are queued to be committed in the same block, in the given order. Invalid ones are left out of the
+ * block.
  *
- * @param verified whether their signatures were already verified against outputs that can no longer change
+ * @param verified whether their signatures were already verified, so that the check can be skipped at commit time
  */
 record BlockCandidate(List<PendingTransaction> parts, boolean verified) {
     BlockCandidate {
         parts = List.copyOf(parts);
     }
 
-    /** Creates a candidate for one transaction that has passed full validation. */
+    /** Creates a queue entry for one transaction that has passed full validation. */
     static BlockCandidate ofVerified(Transaction tx) {
         return new BlockCandidate(List.of(new PendingTransaction(tx)), true);
     }
 
-    /** Creates a candidate for a whole unverified block, as another node would propose it. */
+    /**
+     * Creates a queue entry from a whole block of unverified transactions, as if another ledger node had proposed it.
+     */
     static BlockCandidate ofBlock(List<Transaction> block) {
         return new BlockCandidate(block.stream().map(PendingTransaction::new).toList(), false);
     }

@@ -5,7 +5,10 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
-/** Streams transactions as one JSON array with backpressure, so that a chain of gigabytes is never held in memory. */
+/**
+ * Streams transactions to an HTTP response as one JSON array. It applies backpressure, so that gigabytes of
+ * transactions are never held in memory.
+ */
 final class ChainStreamWriter {
     private static final int CHUNK_BYTES = 64 * 1024;
 

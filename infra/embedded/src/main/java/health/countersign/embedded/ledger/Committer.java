@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 final class Committer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
     /**
-     * Skips signature verification. Signatures are verified against immutable outputs, so verifying them once is
-     * enough.
+     * A verifier that accepts every signature, for transactions that were verified when they were queued. The outputs
+     * that they spend are immutable, so verifying once is enough.
      */
     private static final SignatureVerifier VERIFIED_BEFORE = (key, message, signature) -> true;
 
@@ -80,7 +80,8 @@ final class Committer implements AutoCloseable {
             throw e;
         }
         mempool.release(work);
-        // Publish before responding, so that a client that subscribes after its response is not notified of this block.
+        // Notify subscribers before responding to the posting clients. A client that subscribes after its response then
+        // never receives this block.
         if (!transactions.isEmpty()) {
             onCommitted.accept(new Block(height, transactions));
         }

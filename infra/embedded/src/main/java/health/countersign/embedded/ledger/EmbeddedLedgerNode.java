@@ -82,7 +82,10 @@ public final class EmbeddedLedgerNode {
         }
     }
 
-    /** Generates a key that only identifies this node in the validator set. The private key is discarded. */
+    /**
+     * Generates the public key that this node reports as its Tendermint validator key. The node never signs with it, so
+     * the private key is discarded.
+     */
     private static String newValidatorKey() {
         return Base64.getEncoder()
                 .encodeToString(Ed25519.preferred()
@@ -127,8 +130,8 @@ public final class EmbeddedLedgerNode {
     }
 
     /**
-     * Submits a whole block, as another node would propose it. This is the only way to spend an output in the block
-     * that creates it.
+     * Submits a whole block of transactions, as if another ledger node had proposed it. This is the only way for a
+     * transaction to spend an output of another transaction in the same block.
      */
     List<PendingTransaction> submitBlock(List<Transaction> block) {
         return admission.acceptBlock(block);

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Notifies each subscriber of every committed transaction in chain order, starting before its handshake is completed. A
- * slow subscriber is disconnected and must read the missed blocks by height, as after any lost connection. All work
- * runs on one Vert.x context.
+ * WebSocket server that notifies subscribers of every committed transaction, in commit order. A subscriber is
+ * registered before its handshake completes, so it misses nothing after connecting. A slow subscriber is disconnected
+ * and must read the missed blocks by height. All work runs on one Vert.x context.
  */
 final class EventStream {
     static final String PATH = "/api/v1/streams/valid_transactions";
@@ -84,7 +84,7 @@ final class EventStream {
         }
     }
 
-    /** Closes the subscribers' connections after all published events, and releases the port. */
+    /** Sends all events that were already published, closes the subscribers' connections, and releases the port. */
     Future<Void> close(int graceSeconds) {
         return onContext(() -> {
             List.copyOf(subscribers)

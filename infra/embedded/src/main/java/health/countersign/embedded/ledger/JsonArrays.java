@@ -8,7 +8,7 @@ import java.util.List;
 final class JsonArrays {
     private JsonArrays() {}
 
-    /** Returns {@code {"height":…,"transactions":[…]}}. */
+    /** Returns the JSON of a block, {@code {"height":…,"transactions":[…]}}, from already serialized transactions. */
     static byte[] block(long height, List<byte[]> transactions) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         block.writeBytes(("{\"height\":" + height + ",\"transactions\":").getBytes(StandardCharsets.US_ASCII));

@@ -50,8 +50,8 @@ final class Mempool {
     }
 
     /**
-     * Blocks until work is available, and removes up to one block's worth. Returns an empty list once the mempool is
-     * closed and empty.
+     * Blocks until transactions are queued, and removes as many as fit in one ledger block. Returns an empty list once
+     * the queue is closed and empty.
      */
     synchronized List<BlockCandidate> take() throws InterruptedException {
         while (waiting.isEmpty() && !closed) {
@@ -76,7 +76,10 @@ final class Mempool {
         return taken;
     }
 
-    /** Allows the given transactions to be offered again. From now on, the store detects those that were committed. */
+    /**
+     * Removes the given transactions from the queue's duplicate check, so that they can be offered again. The store now
+     * rejects duplicates of those that were committed.
+     */
     synchronized void release(List<BlockCandidate> decided) {
         decided.forEach(candidate -> candidate.parts().forEach(part -> ids.remove(id(part))));
     }

@@ -8,7 +8,7 @@ import java.util.Map;
  * The information that the node reports about itself.
  *
  * @param streams the address of the event stream
- * @param validatorKey the key that identifies the node in the validator set; it is never used to sign
+ * @param validatorKey the public key that the node reports as its Tendermint validator key; it is never used to sign
  */
 record NodeDescription(String streams, String validatorKey) {
     private static final String SOFTWARE = "Countersign embedded ledger node";

@@ -71,8 +71,9 @@ final class NodeResponses {
     }
 
     /**
-     * Returns the message for malformed JSON. Numbers beyond int64 halt a real chain and fractions have no canonical
-     * form, so a transaction with either is reported as having an invalid hash.
+     * Returns the error message for malformed JSON. A number that is not a 64-bit integer is reported as an invalid
+     * hash. Such a number either has no canonical form (a fraction), or would halt a real BigchainDB network (too
+     * large).
      */
     private static String malformed(MalformedJsonException malformed) {
         return malformed.reason() == MalformedJsonException.Reason.NOT_AN_INT64

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An LRU cache of committed transactions, bounded by total size. It helps because the next transaction of a chain
- * spends a recent one.
+ * An LRU cache of committed transactions, bounded by total size. A new transaction usually spends an output of a recent
+ * one, which must be looked up.
  */
 final class RecentTransactions {
     private static final long MAX_BYTES = 8L << 20;

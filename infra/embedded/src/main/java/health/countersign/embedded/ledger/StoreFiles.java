@@ -51,7 +51,8 @@ final class StoreFiles implements AutoCloseable {
             .setKeepLogFileNum(2)
             .setMaxOpenFiles(256)
             .setMaxTotalWalSize(64L * MEBIBYTE)
-            // A torn last write was never acknowledged and can be dropped. Any other corruption must be reported.
+            // Tolerate an incomplete last record in the write-ahead log, because it was never acknowledged. Any other
+            // corruption must be reported.
             .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
     private final ColumnFamilyOptions tableOptions = new ColumnFamilyOptions()
             .setWriteBufferSize(8L * MEBIBYTE)
@@ -62,7 +63,10 @@ final class StoreFiles implements AutoCloseable {
     private final WriteOptions durable = new WriteOptions().setSync(true);
     private final Map<Table, ColumnFamilyHandle> tables = new EnumMap<>(Table.class);
     private final List<ColumnFamilyHandle> handles = new ArrayList<>();
-    /** Prevents use after close, which would make RocksDB crash the whole process. */
+    /**
+     * A lock that keeps operations from running during or after close. Using a closed RocksDB would crash the whole
+     * process.
+     */
     private final ReadWriteLock closeLock = new ReentrantReadWriteLock();
 
     private final RocksDB db;

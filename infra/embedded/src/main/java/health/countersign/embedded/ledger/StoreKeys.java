@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** Encodes ids, positions and outputs as store keys. Numbers are big-endian, so bytewise order equals chain order. */
+/** Encodes ids, positions and outputs as RocksDB keys. Numbers are big-endian, so that keys sort in commit order. */
 final class StoreKeys {
     static final int ID_BYTES = 32;
     private static final HexFormat HEX = HexFormat.of();
@@ -40,7 +40,9 @@ final class StoreKeys {
                 .array();
     }
 
-    /** Returns the key of a transaction in an asset's chain. */
+    /**
+     * Returns the index key of a transaction: its asset's id, followed by its block height and its index in the block.
+     */
     static byte[] ofAsset(String assetId, ChainPosition position) {
         return position.writeTo(
                         ByteBuffer.allocate(ID_BYTES + ChainPosition.BYTES).put(id(assetId)))

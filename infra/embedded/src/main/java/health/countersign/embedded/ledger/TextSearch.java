@@ -27,7 +27,8 @@ final class TextSearch {
 
     private final LedgerStore store;
     /**
-     * Allows one search at a time, because a search scans the whole chain and the workers are needed for transactions.
+     * A permit that allows only one search at a time. A search scans the whole ledger, and the worker threads are also
+     * needed for transactions.
      */
     private final Semaphore permit = new Semaphore(1);
 

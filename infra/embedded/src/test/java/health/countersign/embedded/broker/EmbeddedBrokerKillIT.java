@@ -118,7 +118,10 @@ class EmbeddedBrokerKillIT {
         }
     }
 
-    /** The broker completes the open transactions during startup, and must not skip any of their partitions. */
+    /**
+     * At startup, the broker must finish the Kafka transactions that were in progress when it was killed, on all of
+     * their partitions.
+     */
     @Test
     void offsetsOfTransactionsThatWereOpenAtTheKillDoNotStayPending() throws Exception {
         ChildProgram broker = start();
@@ -150,7 +153,7 @@ class EmbeddedBrokerKillIT {
         }
     }
 
-    /** Opens a transaction with one record and one offset, and leaves it to time out. */
+    /** Begins a Kafka transaction with one record and one offset, and never commits it, so that it times out. */
     private static KafkaProducer<String, String> openTransaction(String bootstrap, int number) throws Exception {
         KafkaProducer<String, String> producer = TestClients.producer(
                 bootstrap, Map.of("transactional.id", "open-" + number, "transaction.timeout.ms", 1_000));

@@ -109,8 +109,8 @@ class CommitterTest {
     @Test
     void fullMempoolRejectsOffers() {
         for (int i = 0; i < 5_000; i++) {
-            // Use empty candidates, because only their number matters and real transactions would each need a
-            // signature.
+            // Fill the queue with entries that have no transactions. Only their number matters, and real transactions
+            // would each need a signature.
             assertThat(mempool.offer(new BlockCandidate(List.of(), true))).isEqualTo(Mempool.Admission.TAKEN);
         }
 

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests the queries that the shared node contract in {@code infra/bigchaindb} does not cover. */
+/** Tests the ledger node's HTTP queries that the contract tests in {@code infra/bigchaindb} do not cover. */
 class LedgerQueriesTest {
     @RegisterExtension
     final NodeExtension running = new NodeExtension();

@@ -17,7 +17,7 @@ final class NodeExtension implements BeforeEachCallback, AfterEachCallback {
     private Vertx vertx;
     private Path directory;
     private EmbeddedLedgerNode node;
-    /** Held in a field, because Vert.x closes a client that is no longer referenced. */
+    /** The node's HTTP client. It is held in a field, because Vert.x closes a client that is no longer referenced. */
     private NodeClient client;
 
     @Override

@@ -3,19 +3,19 @@ package health.countersign.faults.agent;
 import java.util.Optional;
 
 /**
- * The fault that the harness currently requests from a program.
+ * The fault that the test harness currently requests from a program: a crash or a clock shift.
  *
- * @param point the kill point at which to halt
- * @param pass halt on the nth pass through the kill point, counting from 1
+ * @param point the kill point (a place in the code) at which to crash
+ * @param pass crash on the nth pass through the kill point, counting from 1
  * @param clockMillis how far the program's clock is ahead of the system clock; negative if it is behind
  */
 public record FaultCommand(Optional<KillPoint> point, int pass, long clockMillis) {
-    /** Requests no fault. */
+    /** The command that requests no fault. */
     public static final FaultCommand NONE = new FaultCommand(Optional.empty(), 1, 0);
 
     public FaultCommand {
         if (pass < 1) {
-            throw new IllegalArgumentException("pass must be at least 1");
+            throw new IllegalArgumentException("'pass' (the pass through the crash location on which to halt) must be at least 1");
         }
     }
 

@@ -3,7 +3,10 @@ package health.countersign.faults.agent;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Applies the current fault command to this program. It is called by the code woven into the program's classes. */
+/**
+ * Applies the current fault command to this program, by crashing it or shifting its clock. Calls to this class are
+ * woven into the program's bytecode.
+ */
 public final class FaultHooks {
     /** The exit status of a process killed by SIGKILL. */
     private static final int KILLED = 137;
@@ -22,12 +25,18 @@ public final class FaultHooks {
         }
     }
 
-    /** Arms a command. If the program is already halting, which takes a while on a busy machine, this never returns. */
+    /**
+     * Makes the given fault command the current one. If the JVM is already halting, which takes a while on a busy
+     * machine, this method never returns.
+     */
     static synchronized void arm(FaultCommand command) {
         armed = new ArmedFault(command);
     }
 
-    /** Records a pass through a kill point, and halts the JVM if the armed command requests it. */
+    /**
+     * Counts a pass through a kill point (a place where a test can crash the process), and halts the JVM if the current
+     * fault command requests it.
+     */
     public static void pass(String point) {
         ArmedFault current = armed;
         if (current.command().point().isPresent()

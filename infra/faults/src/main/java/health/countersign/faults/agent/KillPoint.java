@@ -10,32 +10,48 @@ import net.bytebuddy.description.method.MethodDescription;
 import net.bytebuddy.matcher.ElementMatcher;
 import net.bytebuddy.matcher.ElementMatchers;
 
-/** Points between two external side effects at which a program can be halted. */
+/** The places in the code where a test can crash a program. Each lies between two external side effects. */
 public enum KillPoint {
     BEFORE_PRODUCE(Moment.BEFORE, "org.apache.kafka.clients.producer.KafkaProducer", "doSend"),
-    /** The brokers have the record, but the program has not processed the acknowledgment. */
+    /**
+     * The crash point at which the brokers have stored a record, but the producer has not processed the acknowledgment.
+     */
     AFTER_PRODUCE(Moment.BEFORE, "org.apache.kafka.clients.producer.KafkaProducer$AppendCallbacks", "onCompletion"),
     BEFORE_OFFSET_COMMIT(Moment.BEFORE, "org.apache.kafka.clients.consumer.KafkaConsumer", "commitSync"),
     BEFORE_TRANSACTION_COMMIT(Moment.BEFORE, "org.apache.kafka.clients.producer.KafkaProducer", "commitTransaction"),
     AFTER_TRANSACTION_COMMIT(Moment.AFTER, "org.apache.kafka.clients.producer.KafkaProducer", "commitTransaction"),
     AFTER_APPROVAL(Moment.AFTER, "health.countersign.validator.lane.ProposalProcessor", "weigh"),
     AFTER_ASSEMBLY(Moment.AFTER, "health.countersign.validator.lane.InFlightBatchStore", "assembled", 1),
-    /** The assembled transaction is in the event log, but has not been sent to any ledger node. */
+    /**
+     * The crash point at which a signed ledger transaction is stored in Kafka, but has not been sent to any ledger
+     * node.
+     */
     AFTER_WRITE_AHEAD(Moment.BEFORE, "health.countersign.validator.writer.LedgerWriter", "write", 2),
-    /** A ledger node has the transaction, but its response has not been processed. */
+    /**
+     * The crash point at which a ledger node has received a transaction, but the validator has not processed the
+     * response.
+     */
     AFTER_POST(Moment.BEFORE, "health.countersign.ledger.BigchainDbNodes", "outcome"),
-    /** The ledger has committed, but the commit has not been published to the event log. */
+    /**
+     * The crash point at which the ledger has committed a transaction, but the commit has not been published to Kafka.
+     */
     AFTER_COMMIT(Moment.BEFORE, "health.countersign.validator.writer.CommitReporter", "committed"),
     BEFORE_JOURNAL(Moment.BEFORE, "health.countersign.store.engine.WriteJournal", "append"),
-    /** The service's write is durable in the journal, but not yet visible to readers of its read model. */
+    /**
+     * The crash point at which a service's write is durable in its write-ahead journal, but not yet visible in its
+     * database.
+     */
     AFTER_JOURNAL(Moment.AFTER, "health.countersign.store.engine.WriteJournal", "append"),
     BEFORE_VIEW_COMMIT(Moment.BEFORE, "health.countersign.store.engine.JournaledTransaction", "commit"),
-    /** The read model has committed the write, and the journal still contains it. */
+    /** The crash point at which the database has committed a write that the write-ahead journal still contains. */
     AFTER_VIEW_COMMIT(Moment.AFTER, "health.countersign.store.engine.JournaledTransaction", "commit"),
-    /** An event was sent to a subscriber, which has not yet received a cursor past it. */
+    /**
+     * The crash point at which an event was sent to a subscriber, but the cursor (resume position) after that event was
+     * not.
+     */
     AFTER_SEND(Moment.AFTER, "health.countersign.notification.WebSocketSink", "deliver");
 
-    /** Whether the point is at the entry or the exit of the method. */
+    /** Whether the crash happens on entry to the target method or on exit from it. */
     enum Moment {
         BEFORE,
         AFTER
@@ -50,7 +66,11 @@ public enum KillPoint {
         this(moment, type, method, -1);
     }
 
-    /** @param parameters the parameter count that selects among overloads; negative to match all overloads */
+    /**
+     * Defines a crash point in the given method.
+     *
+     * @param parameters the parameter count that selects among overloads; negative to match all overloads
+     */
     KillPoint(Moment moment, String type, String method, int parameters) {
         this.moment = moment;
         this.type = type;
@@ -58,7 +78,7 @@ public enum KillPoint {
         this.parameters = parameters;
     }
 
-    /** Returns the kinds of programs that pass this point. */
+    /** Returns the kinds of programs that execute the code at this crash point. */
     public List<ProgramKind> programs() {
         return switch (this) {
             case BEFORE_PRODUCE, AFTER_PRODUCE, BEFORE_OFFSET_COMMIT -> List.of(SERVICE, VALIDATOR);

@@ -25,9 +25,9 @@ import net.bytebuddy.implementation.Implementation;
 import net.bytebuddy.pool.TypePool;
 
 /**
- * Weaves calls to {@link FaultHooks} into the classes that contain a {@link KillPoint} or supply the clock. The woven
- * classes go into a JAR that comes first on the class path, because weaving with an agent took half of each program's
- * startup time.
+ * Inserts calls to {@link FaultHooks} into the bytecode of the clock, and of each class with a {@link KillPoint} (a
+ * place where a test can crash the process). The modified classes go into a JAR that comes first on the class path. A
+ * Java agent is not used, because it took half of each program's startup time.
  */
 public final class WovenClasses {
     private static final String CLOCK = "health.countersign.platform.operations.WallClock";
@@ -87,11 +87,13 @@ public final class WovenClasses {
                 .on(point.methods());
     }
 
-    /** Binds the name of a kill point as a constant in the woven code. */
+    /**
+     * Marks an advice parameter that receives the name of the kill point (a place where a test can crash the process).
+     */
     @Retention(RetentionPolicy.RUNTIME)
     private @interface Point {}
 
-    /** Advice that runs on method entry. */
+    /** Byte Buddy advice that lets a test crash the process on entry to a method. */
     private static final class PassBefore {
         @Advice.OnMethodEnter
         static void pass(@Point String point) {
@@ -99,7 +101,7 @@ public final class WovenClasses {
         }
     }
 
-    /** Advice that runs on method exit. */
+    /** Byte Buddy advice that lets a test crash the process on exit from a method. */
     private static final class PassAfter {
         @Advice.OnMethodExit
         static void pass(@Point String point) {
@@ -107,7 +109,7 @@ public final class WovenClasses {
         }
     }
 
-    /** Advice that wraps the system clock. */
+    /** Byte Buddy advice that replaces the system clock with one that a test can shift. */
     private static final class ShiftClock {
         @Advice.OnMethodExit
         @Advice.AssignReturned.ToReturned

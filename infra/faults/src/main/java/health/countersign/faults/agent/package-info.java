@@ -1,2 +1,5 @@
-/** Code that is woven into the programs under test. It halts them at named kill points and shifts their clocks. */
+/**
+ * Code that is inserted into the bytecode of the programs under test. It crashes them at named places (kill points) and
+ * shifts their clocks.
+ */
 package health.countersign.faults.agent;

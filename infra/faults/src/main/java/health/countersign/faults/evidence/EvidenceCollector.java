@@ -57,7 +57,10 @@ public final class EvidenceCollector {
     private final SystemUnderTest system;
     private final Path folder;
 
-    /** Uses HTTP/1.1 only, because a long response that arrived during an HTTP/2 upgrade was once misread as frames. */
+    /**
+     * The HTTP client. It uses HTTP/1.1 only, because a long response that arrived during an HTTP/2 upgrade was once
+     * misread as frames.
+     */
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -67,8 +70,8 @@ public final class EvidenceCollector {
     }
 
     /**
-     * Writes the evidence that belongs to no single service: the consortium file, the losses, the lanes and the
-     * outcomes.
+     * Saves the data that belongs to no single service: the consortium file, the injected data losses, each lane's
+     * transactions, and the outcome events in Kafka.
      */
     public void writeShared() throws IOException, InterruptedException {
         Files.createDirectories(folder);
@@ -85,7 +88,7 @@ public final class EvidenceCollector {
         }
     }
 
-    /** Writes the outcomes that Kafka holds. Call it before Kafka's data is lost. */
+    /** Saves the outcome events of all changes from Kafka to files. Call it before the test deletes Kafka's data. */
     public void writeOutcomesBeforeLoss() throws IOException {
         for (int lane = 0; lane < system.folder().consortium().lanes().size(); lane++) {
             write("outcomes/" + lane + "-before-loss", outcomes(lane));
@@ -137,8 +140,8 @@ public final class EvidenceCollector {
     }
 
     /**
-     * Exports a pack as a user would, with the contents of a few of the cards. Does nothing unless the ledger's chain
-     * can be proven.
+     * Exports a pack as a user would, with the contents of a few of the cards. Does nothing if the ledger has no
+     * Tendermint node to supply commit proofs.
      */
     public void writePack(Collection<String> cards) {
         system.shared().tendermint().ifPresent(tendermint -> {
@@ -213,8 +216,8 @@ public final class EvidenceCollector {
     }
 
     /**
-     * Writes the markers, and their cards as each replica of each service shows them, whether or not its organization
-     * is a party.
+     * Saves the committed marker strings, and each service replica's view of the cards that contain them. Replicas of
+     * non-parties are queried too.
      */
     public void collectViews(Replicas replicas, List<CommittedMarker> markers) throws IOException {
         write("written", markers.stream().<ObjectNode>map(JSON::valueToTree).toList());

@@ -1,2 +1,2 @@
-/** Collects the evidence of a run as files. */
+/** Saves the data of a fault injection run to files, against which the invariants are then checked. */
 package health.countersign.faults.evidence;

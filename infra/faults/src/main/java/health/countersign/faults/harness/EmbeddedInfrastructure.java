@@ -62,7 +62,8 @@ final class EmbeddedInfrastructure {
     }
 
     /**
-     * Founds a consortium, writes all settings, starts the broker and the ledger, and opens the lanes.
+     * Creates a consortium, writes all settings, starts the broker and the ledger, and writes the first transaction of
+     * each lane.
      *
      * @param environment returns the environment variables for a process name
      */

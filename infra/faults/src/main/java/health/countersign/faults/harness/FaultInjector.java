@@ -34,12 +34,12 @@ public final class FaultInjector implements AutoCloseable {
     private static final long POLL_MILLIS = 20;
     private static final long SUPERVISE_MILLIS = 500;
 
-    /** How long to wait for a program to reach its kill point. */
+    /** How long to wait for a program to reach the place in its code where it was told to crash. */
     private static final long KILL_POINT_TIMEOUT_MILLIS = 30_000;
 
     private static final int MAX_PASSES = 5;
 
-    /** The unit of a clock shift. Up to 500 units, or two hours, are applied in either direction. */
+    /** The step size of a clock shift. A clock is shifted by up to 500 steps, or two hours, in either direction. */
     private static final long CLOCK_STEP_MILLIS = 14_400;
 
     private final SystemUnderTest system;
@@ -80,7 +80,7 @@ public final class FaultInjector implements AutoCloseable {
     private void attempt(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException e) { // the run is invalid; close() reports the failure
+        } catch (RuntimeException e) { // record the failure, which invalidates the test run; close() reports it
             failures.add(e);
         }
     }
@@ -139,8 +139,8 @@ public final class FaultInjector implements AutoCloseable {
     }
 
     /**
-     * Makes one broker, or all of them, lose the end of the log. With all of them, every replica of the latest records
-     * is lost.
+     * Makes one broker, or all brokers, lose the most recently written Kafka records. If all brokers are hit, no
+     * replica of those records survives.
      */
     private void loseLogEnd(PlannedFault fault) {
         List<FaultTarget> brokers = system.shared().brokers();
@@ -164,8 +164,8 @@ public final class FaultInjector implements AutoCloseable {
     }
 
     /**
-     * Arms two programs, because one alone may never reach the kill point, and waits for one of them to halt. If
-     * neither does in time, both are disarmed.
+     * Tells two programs to crash at a kill point (a named place in the code), and waits for one of them to do so. Two
+     * are chosen because one alone may never reach that place. The command is withdrawn afterward, also on timeout.
      */
     private void killAtPoint(PlannedFault fault) {
         KillPoint[] points = KillPoint.values();
@@ -182,7 +182,7 @@ public final class FaultInjector implements AutoCloseable {
                 .formatted(
                         point,
                         halted.isEmpty()
-                                ? "no program halted at this kill point"
+                                ? "no program reached this crash point in time"
                                 : "halted "
                                         + halted.stream()
                                                 .map(ProgramProcess::name)
@@ -220,7 +220,10 @@ public final class FaultInjector implements AutoCloseable {
         await(() -> hasApplied(victim), COMMAND_TIMEOUT_MILLIS);
     }
 
-    /** Fills the small disks for the duration of the fault. A program is allowed to exit when it cannot write. */
+    /**
+     * Fills one organization's size-limited disks for the duration of the fault. A program is allowed to exit when it
+     * cannot write.
+     */
     private void fillDisk(PlannedFault fault) {
         if (!system.disks().stream().allMatch(SmallDisk::isMounted)) {
             progress.accept("skipping the disk-full fault: cannot mount a small tmpfs, which requires privileges");

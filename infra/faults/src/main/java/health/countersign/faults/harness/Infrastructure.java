@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The infrastructure that all organizations share, and the points at which faults can be injected into it.
+ * The Kafka brokers and ledger nodes that all organizations share, with the handles for injecting faults into them.
  *
- * @param folder the consortium founded on it, whose settings point at the proxies
+ * @param folder the files of the consortium, whose settings point at the proxies
  * @param ledgerNodes the direct addresses of the ledger nodes, for read-only inspection
- * @param tendermint the address at which a node proves commits, if its chain can be proven
+ * @param tendermint the address of a Tendermint node that supplies commit proofs, if there is one
  * @param logs the proxy of each broker; empty if brokers are reached directly
- * @param losses the kinds of loss that it supports
+ * @param losses the kinds of data loss that can be injected
  */
 public record Infrastructure(
         ConsortiumFolder folder,

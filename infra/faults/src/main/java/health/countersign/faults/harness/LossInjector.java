@@ -28,19 +28,25 @@ import org.apache.kafka.common.TopicPartition;
 public record LossInjector(SystemUnderTest system, Traffic traffic, Consumer<String> progress) {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(40);
 
-    /** Longer than Kafka retains the tombstones of the validators' state. */
+    /**
+     * The simulated downtime of a validator. It is longer than Kafka retains the tombstones in the validators'
+     * changelog topics.
+     */
     private static final Duration ABSENCE = Duration.ofDays(8);
 
-    /** The suffix of the file in which a validator records which changelog it last followed, and until when. */
+    /**
+     * The suffix of the file in which a validator records which Kafka Streams changelog its local state came from, and
+     * when that state was last current.
+     */
     private static final String MARKER_SUFFIX = ".changelog";
 
-    /** The deadline of the changes that wait until their paused reviewers resume. */
+    /** How long a test change may wait for approvals while its reviewers are paused. */
     private static final Duration QUORUM_DEADLINE = Duration.ofSeconds(30);
 
     /**
-     * Injects the loss, and blocks until all programs are ready again.
+     * Injects the data loss, and blocks until all programs are ready again.
      *
-     * @param target the index of the target, modulo the number of candidates
+     * @param target selects the affected validator or organization; it is taken modulo the number of candidates
      */
     public void inject(Loss loss, int target) {
         Supervisor supervisor = new Supervisor(system.programs().running(), progress);
@@ -55,8 +61,9 @@ public record LossInjector(SystemUnderTest system, Traffic traffic, Consumer<Str
     }
 
     /**
-     * Simulates a long absence of one validator. It stops while changes are waiting for a quorum. When it returns, they
-     * are committed, their deadline has passed, and Kafka has dropped the tombstones that marked them as closed.
+     * Simulates a long outage of one validator. The validator stops while changes are waiting for approvals. Before it
+     * restarts, these changes are committed and their deadline passes. Kafka also drops the changelog tombstones that
+     * marked them as finished.
      */
     private void simulateLongAbsence(int target) {
         List<RunningProcess> validators = system.programs().of(ProgramKind.VALIDATOR);
@@ -78,7 +85,7 @@ public record LossInjector(SystemUnderTest system, Traffic traffic, Consumer<Str
                         1,
                         Duration.between(WallClock.system().instant(), deadline).toMillis()))
                 .await();
-        // Stop the other validators, so that the returning one decides first.
+        // Stop the other validators, so that the restarted validator is the first to process the lanes.
         others.forEach(each -> each.process().process().kill());
         absent.process().restart();
         absent.process().awaitReady();
@@ -86,8 +93,8 @@ public record LossInjector(SystemUnderTest system, Traffic traffic, Consumer<Str
     }
 
     /**
-     * Returns the services of all organizations except the author, which include every reviewer that a policy can wait
-     * for.
+     * Returns the services of all organizations except the author of the test changes. Pausing them blocks every
+     * approval.
      */
     private List<FaultTarget> reviewers() {
         return system.programs().of(ProgramKind.SERVICE).stream()
@@ -110,7 +117,7 @@ public record LossInjector(SystemUnderTest system, Traffic traffic, Consumer<Str
                 .distinct()
                 .toList();
         OrganizationId organization = organizations.get(target % organizations.size());
-        progress.accept("deleting the read model of " + organization);
+        progress.accept("deleting the database of " + organization);
         List<ProgramProcess> replicas = system.programs().of(ProgramKind.SERVICE).stream()
                 .filter(each -> each.organization().equals(organization))
                 .map(RunningProcess::process)
@@ -149,7 +156,10 @@ public record LossInjector(SystemUnderTest system, Traffic traffic, Consumer<Str
                 .orElseThrow(() -> new IllegalStateException("no validator state directory found in " + folder));
     }
 
-    /** Deletes a read model file. The access audit log is preserved, because a service cannot rebuild it. */
+    /**
+     * Deletes one file of an organization's database. The access audit log is preserved, because a service cannot
+     * rebuild it.
+     */
     private static void deleteView(Path path) throws IOException {
         if (Files.isRegularFile(path) && !path.getFileName().toString().startsWith("reads-of-")) {
             Files.delete(path);

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Prepares the class path of the programs under test: the project's JARs, preceded by the woven classes. It also
- * creates a class data sharing archive, because frequently restarted programs spend most of their time loading classes.
- * The woven JAR and the archive are stored next to this module's JAR, and are recreated after it is rebuilt. The JVM
- * ignores any part of the archive that it cannot use. See Application Class Data Sharing in the documentation of the
- * java command.
+ * Prepares the class path of the programs under test: a JAR of classes with fault hooks woven in, followed by the
+ * project's JARs. It also creates a class data sharing archive, because frequently restarted programs spend most of
+ * their time loading classes. The woven JAR and the archive are stored next to this module's JAR, and are recreated
+ * after it is rebuilt. The JVM ignores any part of the archive that it cannot use. See Application Class Data Sharing
+ * in the documentation of the java command.
  */
 public final class ProgramClasses {
     private static final String CLASS_PATH = "java.class.path";
@@ -27,8 +27,8 @@ public final class ProgramClasses {
             List.of("load", "--warm-up", "100", "--changes", "100", "--cards", "10", "--rate", "50");
 
     /**
-     * Class list entries to exclude. The archive cannot hold classes generated at runtime, and the JVM crashes on some
-     * lambdas and on PostgreSQL's classes for newer Java versions.
+     * Patterns of the class list lines to exclude from the class data sharing archive. The archive cannot hold classes
+     * generated at runtime. The JVM also crashes on some lambdas and on PostgreSQL's classes for newer Java versions.
      */
     private static final List<String> NOT_ARCHIVED = List.of("#", "@", "source:", "org/postgresql/");
 
@@ -51,7 +51,7 @@ public final class ProgramClasses {
                     .toURI());
             if (!Files.isRegularFile(jar)) {
                 throw new IllegalStateException(
-                        "package infra/faults first: the programs must run from its JAR, not from " + jar);
+                        "run 'mvn package' for infra/faults first:" + " the programs under test must run from that module's JAR, not from " + jar);
             }
             return jar;
         } catch (URISyntaxException e) {
@@ -60,8 +60,8 @@ public final class ProgramClasses {
     }
 
     /**
-     * Creates the woven JAR and the archive if they are missing or outdated, which takes about half a minute. Programs
-     * started afterward use them.
+     * Creates the JAR with the fault hooks and the class data sharing archive if they are missing or outdated. This
+     * takes about half a minute. Programs started afterward use both.
      */
     public void prepare() throws IOException, InterruptedException {
         Files.createDirectories(directory);
@@ -78,7 +78,7 @@ public final class ProgramClasses {
         }
     }
 
-    /** Returns the JVM option that enables the archive. */
+    /** Returns the JVM option that enables the class data sharing archive. */
     String option() {
         return "-XX:SharedArchiveFile=" + archive;
     }

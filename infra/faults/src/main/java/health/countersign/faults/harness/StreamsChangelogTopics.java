@@ -66,7 +66,7 @@ final class StreamsChangelogTopics {
     /**
      * Makes Kafka drop all tombstones between the given offsets and the current end, as it normally does after a week.
      *
-     * @param traffic writes to the state of each lane again, because Kafka does not compact the active segment
+     * @param traffic sends further changes to roll the log segments, because Kafka does not compact the active segment
      */
     void purgeTombstones(Map<TopicPartition, Long> from, Traffic traffic) {
         Map<TopicPartition, Long> to = endOffsets();

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The default local consortium on shared infrastructure, with two replicas of every program, each in its own process.
- * The methods block.
+ * The consortium that the fault injection tests run against. It has the default organizations and two replicas of every
+ * program, each in its own process. The methods block.
  */
 public final class SystemUnderTest implements AutoCloseable {
     /** The polling interval for conditions. */
@@ -34,7 +34,7 @@ public final class SystemUnderTest implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SystemUnderTest.class);
 
-    /** The organization whose data is on small disks. It also runs a validator. */
+    /** The organization whose data is on size-limited disks that a test can fill. It also runs a validator. */
     private static final OrganizationId ON_SMALL_DISKS = new OrganizationId("clinic");
 
     /** The kind of infrastructure that the organizations share. */
@@ -54,7 +54,7 @@ public final class SystemUnderTest implements AutoCloseable {
     private final Set<Loss> lost = EnumSet.noneOf(Loss.class);
     private Infrastructure shared;
 
-    /** Stops the child processes if this JVM is terminated, because nothing else would. */
+    /** A shutdown hook that stops the child processes if this JVM is terminated, because nothing else would. */
     private final Thread atExit = new Thread(this::stopAll, "end the consortium");
 
     private SystemUnderTest(Path directory, ProgramClasses classes) throws IOException {
@@ -74,7 +74,8 @@ public final class SystemUnderTest implements AutoCloseable {
         environment.put(
                 "JAVA_TOOL_OPTIONS", options.stream().map("\"%s\""::formatted).collect(Collectors.joining(" ")));
         if (program.contains("-validator")) {
-            // Two validators share four lanes, and each thread has a cost even when it is idle.
+            // Use one Kafka Streams thread. Two validators share only four lanes, and each thread has a cost even when
+            // it is idle.
             environment.put("COUNTERSIGN_STREAMS_THREADS", "1");
         }
         return environment;
@@ -144,12 +145,12 @@ public final class SystemUnderTest implements AutoCloseable {
         return shared;
     }
 
-    /** Returns the losses injected so far, in this run or an earlier one. */
+    /** Returns the kinds of data loss injected into this consortium so far, in this run or an earlier one. */
     public Set<Loss> lost() {
         return lost;
     }
 
-    /** Returns the disks to which one organization's service and validator write. */
+    /** Returns the size-limited disks that a test can fill. One organization's service and validator write to them. */
     List<SmallDisk> disks() {
         return disks;
     }

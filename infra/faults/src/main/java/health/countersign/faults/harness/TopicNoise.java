@@ -57,7 +57,7 @@ record TopicNoise(KafkaAdminClient operator, int lanes) {
         sent.forEach(Futures::getUnchecked);
     }
 
-    /** Appends duplicates of a random sample of the recent records of the change-processing topics. */
+    /** Resends a random sample of the recent records in the Kafka topics that carry changes and batches. */
     void duplicate(Random random) {
         List<ConsumerRecord<byte[], byte[]>> recent = recentRecords();
         List<Future<RecordMetadata>> sent = new ArrayList<>();

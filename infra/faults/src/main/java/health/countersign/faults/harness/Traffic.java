@@ -4,12 +4,15 @@ import health.countersign.domain.OrganizationId;
 import java.time.Duration;
 import java.util.Set;
 
-/** Sends changes to every card, for losses that need changes in flight. The methods block. */
+/** Sends changes to every card, for data loss scenarios that need changes in flight. The methods block. */
 public interface Traffic {
     /** Returns the author of the changes. */
     OrganizationId author();
 
-    /** Sends a change with the given deadline for its quorum to each card, and returns the change ids. */
+    /**
+     * Sends one change to each card, and returns the change ids. Each change expires unless it is approved within the
+     * given deadline.
+     */
     Set<String> sendChanges(Duration deadline);
 
     /** Waits until all changes sent so far have an outcome. */

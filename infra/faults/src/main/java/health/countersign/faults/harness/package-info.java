@@ -1,2 +1,5 @@
-/** The system under test, a consortium with two replicas of every program, and the injectors of faults and losses. */
+/**
+ * The consortium under test, with two replicas of every program, and the classes that inject faults and data losses
+ * into it.
+ */
 package health.countersign.faults.harness;

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks the invariants against the evidence folder of a run: the acknowledged changes, the ledger, the outcomes, the
- * histories and the streams.
+ * Checks the invariants against the files that a fault injection run saved: the acknowledged changes, the ledger, the
+ * outcome events, the card histories and the event streams.
  */
 public final class InvariantChecker {
     private final Path folder;
@@ -29,10 +29,10 @@ public final class InvariantChecker {
     private final Map<String, Set<String>> outcomes = new HashMap<>();
     private final Map<String, String> acknowledged = new HashMap<>();
 
-    /** Maps each change that was rejected as stale to the change that won. */
+    /** Maps each change that was rejected because of a version conflict to the conflicting change that won. */
     private final Map<String, String> winners = new HashMap<>();
 
-    /** Maps each change that was rejected because of a requirement to that required change. */
+    /** Maps each change that was rejected because of a change it depends on to that dependency. */
     private final Map<String, String> requirements = new HashMap<>();
 
     private InvariantChecker(Path folder) {
@@ -59,7 +59,7 @@ public final class InvariantChecker {
         violations.add(new Violation(invariant, message));
     }
 
-    /** I3: no change is committed twice. */
+    /** Loads the lanes and checks invariant I3: no change is committed twice. */
     private void ledger() throws IOException {
         List<Path> files = JsonLines.listFiles(folder.resolve("lanes"));
         for (int number = 0; number < files.size(); number++) {
@@ -75,7 +75,7 @@ public final class InvariantChecker {
         }
     }
 
-    /** I5: each change has one outcome, which agrees with the ledger. */
+    /** Checks invariant I5: each change has one outcome, which agrees with the ledger. */
     private void checkOutcomes() throws IOException {
         boolean replayed = wasLost("LOSE_VALIDATOR_STATE");
         for (Path file : JsonLines.listFiles(folder.resolve("outcomes"))) {
@@ -86,8 +86,9 @@ public final class InvariantChecker {
             }
         }
         outcomes.forEach((change, types) -> {
-            // Validators that replay the log have ledger data that they lacked the first time. An expired change may
-            // then be rejected instead; either way it is not committed.
+            // Tolerate a change that is reported as both expired and rejected after the validators lost their state.
+            // When they replay Kafka, they have ledger data that they lacked the first time. Either way, the change is
+            // not committed.
             boolean equivalent = replayed && !types.contains("change-committed");
             if (types.size() > 1 && !equivalent) {
                 addViolation("I5", "change %s has conflicting outcomes: %s".formatted(change, types));
@@ -126,7 +127,10 @@ public final class InvariantChecker {
         }
     }
 
-    /** Returns whether the ledger holds the change, or the change that won against it or against its requirement. */
+    /**
+     * Returns whether the change was committed, or failed only because a conflicting change was committed. The conflict
+     * may be with the change itself or with a change that it depends on.
+     */
     private boolean madeProgress(String change) {
         String root = change;
         while (requirements.containsKey(root) && !committed.containsKey(root)) {
@@ -135,7 +139,10 @@ public final class InvariantChecker {
         return committed.containsKey(change) || committed.containsKey(winners.getOrDefault(root, ""));
     }
 
-    /** I2, I10: each acknowledged change has an outcome. I11: each change that had to be committed is committed. */
+    /**
+     * Checks invariants I2 and I10: each acknowledged change has an outcome. Also checks I11: every card still accepts
+     * changes after a data loss.
+     */
     private void checkAcknowledged() throws IOException {
         List<JsonNode> submissions = JsonLines.read(folder.resolve("submissions.jsonl"));
         violations.addAll(PostLossLivenessInvariant.check(submissions, this::madeProgress));
@@ -153,7 +160,7 @@ public final class InvariantChecker {
         }
     }
 
-    /** I4, I5: an organization's history of each card matches the ledger. */
+    /** Checks invariants I4 and I5: an organization's history of each card matches the ledger. */
     private void checkHistory(Path file) throws IOException {
         for (JsonNode line : JsonLines.read(file)) {
             String card = line.path("card").asText();
@@ -174,7 +181,7 @@ public final class InvariantChecker {
         }
     }
 
-    /** I6, I4: a subscriber received every outcome, and received commits in ledger order. */
+    /** Checks invariants I6 and I4: a subscriber received every outcome, and received commits in ledger order. */
     private void checkStream(Path file) throws IOException {
         Map<String, LinkedHashSet<String>> reported = new HashMap<>();
         Set<String> ended = new HashSet<>();

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * One lane, reconstructed from the ledger's transactions. Starting at the CREATE, each transaction spends the previous
- * one.
+ * One lane, reconstructed from the ledger's transactions. The lane starts with a BigchainDB CREATE transaction, and
+ * each later transaction spends the output of the previous one.
  *
  * @param changes the changes of all batches, in order
  */
@@ -22,14 +22,17 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
             return header.path("card").asText();
         }
 
-        /** Returns whether the organization is a party. If the header lists no parties, all founders are. */
+        /**
+         * Returns whether the organization is a party of the change's card. If the change's header lists no parties,
+         * all founding members are parties.
+         */
         boolean hasParty(String organization) {
             return !header.path("parties").isArray() || lists("/parties", organization);
         }
 
         /**
-         * Returns whether the change names the organization as a party or reader, which also opens earlier changes to
-         * it.
+         * Returns whether the change names the organization as a party or reader. Such an organization may also read
+         * the card's earlier changes.
          */
         boolean isFor(String organization) {
             return hasParty(organization)
@@ -46,7 +49,10 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
             return header.at(pointer).valueStream().anyMatch(id -> id.asText().equals(organization));
         }
 
-        /** Returns the author and the approvers. For an erasure, these are all holders. */
+        /**
+         * Returns the author and the approvers of the change. For an erasure, these are all organizations that held the
+         * erased data.
+         */
         List<String> signers() {
             return Stream.concat(
                             Stream.of(header.path("author")),
@@ -63,7 +69,7 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
         }
     }
 
-    /** Builds the lane by ordering the transactions along their chain of spends. */
+    /** Builds the lane by ordering its transactions, each after the one whose output it spends. */
     static LedgerLane of(int number, List<JsonNode> transactions) {
         List<Violation> violations = new ArrayList<>();
         Map<String, JsonNode> spending = new HashMap<>();
@@ -102,8 +108,8 @@ record LedgerLane(List<Change> changes, List<Violation> violations) {
     }
 
     /**
-     * Computes the change id as specified in docs/reference/protocol.md, Statements: the SHA-256 of the {@code change}
-     * statement over the header.
+     * Computes the change id: the SHA-256 of the prefix for {@code change} statements, followed by the change's header
+     * in canonical JSON. See docs/reference/protocol.md, Statements.
      */
     private static String changeId(JsonNode header) {
         return Hashing.sha256()

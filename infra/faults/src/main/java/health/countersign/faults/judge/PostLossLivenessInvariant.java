@@ -9,15 +9,15 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Checks I11 for the changes of one card after one loss. These changes were sent while nothing else was in flight
- * except the services' own resubmissions, and each correction was based on the current version. Each must therefore be
- * committed, or have lost to a change that is.
+ * Checks invariant I11 for one card: it still accepts changes after a data loss. Each change sent after the loss must
+ * be committed, or lose a conflict to a committed change. No other outcome is valid, because each correction was based
+ * on the current version, and only the services' own resubmissions were also in flight.
  */
 record PostLossLivenessInvariant(String loss, String card) {
     /**
-     * Returns a violation for each card that made no progress after a loss.
+     * Returns a violation for each card whose changes were not committed after a data loss.
      *
-     * @param madeProgress tests whether the ledger holds a change, or the change that won against it
+     * @param madeProgress tests whether a change was committed, or lost a conflict to a committed change
      */
     static List<Violation> check(List<JsonNode> submissions, Predicate<String> madeProgress) {
         Map<PostLossLivenessInvariant, List<JsonNode>> sent = new TreeMap<>(
@@ -41,7 +41,7 @@ record PostLossLivenessInvariant(String loss, String card) {
             if (!missing.isEmpty()) {
                 violations.add(new Violation(
                         "I11",
-                        "card %s is stalled after %s: %d of %d changes were not committed: %s"
+                        "card %s is stalled after the data loss %s: %d of %d changes were not committed: %s"
                                 .formatted(key.card(), key.loss(), missing.size(), lines.size(), missing)));
             }
         });

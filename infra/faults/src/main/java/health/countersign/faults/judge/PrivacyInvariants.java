@@ -10,7 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Checks I12 to I15: access by non-parties, erasure, and groups of changes that must be committed together. */
+/**
+ * Checks invariants I12 to I15: non-parties see only what a consent allows, erasures are complete, and grouped changes
+ * are committed together.
+ */
 final class PrivacyInvariants {
     private final Map<String, Change> changes = new HashMap<>();
     private final Map<String, List<Change>> cards = new HashMap<>();
@@ -23,7 +26,11 @@ final class PrivacyInvariants {
         }
     }
 
-    /** @param ledger all committed changes, in order within each lane */
+    /**
+     * Returns the violations of the privacy invariants in the files of a run.
+     *
+     * @param ledger all committed changes, in order within each lane
+     */
     static List<Violation> check(Path folder, List<Change> ledger) throws IOException {
         PrivacyInvariants checker = new PrivacyInvariants(ledger);
         ledger.forEach(checker::checkGroup);
@@ -42,7 +49,10 @@ final class PrivacyInvariants {
         violations.add(new Violation(invariant, message));
     }
 
-    /** I15: all changes of a group are in one transaction, in the group's order. */
+    /**
+     * Checks invariant I15: changes that were submitted as an atomic group are in one transaction, in the group's
+     * order.
+     */
     private void checkGroup(Change change) {
         JsonNode group = change.header().path("group");
         List<JsonNode> together = cards.get(change.card()).stream()
@@ -57,7 +67,7 @@ final class PrivacyInvariants {
         }
     }
 
-    /** I12: an organization receives events only for changes that concern it. */
+    /** Checks invariant I12: an organization receives events only for changes that name it. */
     private void checkEvent(JsonNode event) {
         Change change = changes.get(event.path("change").asText());
         String organization = event.path("organization").asText();
@@ -108,9 +118,9 @@ final class PrivacyInvariants {
     }
 
     /**
-     * I12, I13: an entry is shown only to entitled organizations, and not after its erasure.
+     * Checks invariants I12 and I13: an entry is shown only to entitled organizations, and not after its erasure.
      *
-     * @param since the change that added the marker, followed by all later changes of its card
+     * @param since the change that added the entry, followed by all later changes of its card
      */
     private void checkMarker(String organization, List<Change> since, boolean shown) {
         Change change = since.get(0);
@@ -118,7 +128,7 @@ final class PrivacyInvariants {
         if (shown && since.stream().noneMatch(later -> later.isFor(organization))) {
             addViolation(
                     "I12",
-                    "%s shows the content of change %s, although it is neither a party nor a reader by consent"
+                    ("%s shows the content of change %s, although it is not a party of the card and no" + " patient consent gives it access")
                             .formatted(organization, change.id()));
         }
         if (shown && erased) {
@@ -132,7 +142,10 @@ final class PrivacyInvariants {
         }
     }
 
-    /** I14: each holder has the receipts of all holders. */
+    /**
+     * Checks invariant I14: an organization that held erased data has an erasure confirmation from every organization
+     * that held it.
+     */
     private void checkReceipts(String organization, Change erasure, List<JsonNode> history) {
         List<String> missing = new ArrayList<>(erasure.signers());
         history.stream()
@@ -142,7 +155,7 @@ final class PrivacyInvariants {
         if (!missing.isEmpty()) {
             addViolation(
                     "I14",
-                    "%s is missing receipts from %s for erasure %s".formatted(organization, missing, erasure.id()));
+                    "%s is missing confirmations from %s that they carried out erasure %s".formatted(organization, missing, erasure.id()));
         }
     }
 }

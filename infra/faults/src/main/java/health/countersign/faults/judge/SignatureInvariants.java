@@ -15,11 +15,15 @@ import javax.tools.ToolProvider;
 import org.apache.commons.io.IOUtils;
 
 /**
- * Checks I1 by running {@code infra/verify/Verify.java} on the run's pack in a separate process. If there is no pack,
- * it builds one from the lanes, without contents, as specified in docs/reference/pack-format.md.
+ * Checks invariant I1: everything on the ledger has the required signatures. It runs {@code infra/verify/Verify.java}
+ * on the run's pack in a separate process. If there is no pack, it builds one from the lanes, without contents, as
+ * specified in docs/reference/pack-format.md.
  */
 public final class SignatureInvariants {
-    /** The verifier uses the JVM's Ed25519 provider, and a native one is about twelve times as fast as the JDK's. */
+    /**
+     * The security provider configuration for the verifier's JVM. It puts a native Ed25519 provider first, which is
+     * about twelve times as fast as the JDK's.
+     */
     private static final String PROVIDERS = """
             security.provider.1=%s
             security.provider.2=SUN
@@ -45,7 +49,7 @@ public final class SignatureInvariants {
                 .getPath());
         List<String> command = List.of(
                 java.toString(),
-                // The process is too short-lived for the C2 compiler to pay off.
+                // Disable the C2 compiler, because the process is too short-lived for it to pay off.
                 "-XX:TieredStopAtLevel=1",
                 "-Djava.security.properties=" + providers,
                 "--class-path",

@@ -1,2 +1,2 @@
-/** Checks the invariants of a run from its evidence files alone, independently of the services. */
+/** Checks the invariants of a fault injection run, using only the files that the run saved and none of the services. */
 package health.countersign.faults.judge;

@@ -41,17 +41,17 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Amends the consortium while changes are sent and faults are injected. The steps are: an empty amendment; a key
- * rotation for one author; a policy change together with the admission of a laboratory whose service never runs; a
- * handover of cards to the laboratory; and its expulsion.
+ * Amends the consortium document while changes are sent and faults are injected. The first amendment changes nothing,
+ * and the second rotates one member's keys. The third changes a policy and admits a laboratory whose service never
+ * runs. The laboratory is then made a party of some cards, and finally expelled.
  */
 public final class AmendmentWorkload implements AutoCloseable {
     private static final int HANDED_OVER = 3;
     private static final Ed25519 ED25519 = Ed25519.preferred();
 
     /**
-     * Two spellings of the same quorum. Switching between them makes every open change of the section refer to an
-     * outdated policy.
+     * Two equivalent spellings of one approval policy. Switching between them makes every pending change of the section
+     * refer to an outdated policy.
      */
     private static final List<String> POLICIES = List.of("any(role:medical)", "1 of (role:medical)");
 
@@ -74,7 +74,11 @@ public final class AmendmentWorkload implements AutoCloseable {
     private Future<Void> lastStarted = Future.succeededFuture();
     private Epoch epoch;
 
-    /** @param author the organization that rotates its keys and hands over cards */
+    /**
+     * Creates the workload without starting it.
+     *
+     * @param author the organization that rotates its keys and adds the new member to its cards
+     */
     public AmendmentWorkload(
             SystemUnderTest system, Replicas replicas, OrganizationId author, long seed, Consumer<String> progress) {
         this.system = system;
@@ -144,8 +148,8 @@ public final class AmendmentWorkload implements AutoCloseable {
     }
 
     /**
-     * Hands cards over to the laboratory. A service that has not yet seen it join rejects the request, which is then
-     * retried.
+     * Makes the newly admitted laboratory a party of some cards. A service that has not yet seen the laboratory join
+     * rejects the request, which is then retried.
      */
     private void handOver() {
         Buffer body = new JsonObject()
@@ -164,12 +168,12 @@ public final class AmendmentWorkload implements AutoCloseable {
         List<String> ends = changes.stream()
                 .map(change -> client.awaitOutcome(change).getString("state"))
                 .toList();
-        progress.accept("outcomes of the card handovers to %s: %s".formatted(laboratory, ends));
+        progress.accept("outcomes of the changes that add %s as a party to cards: %s".formatted(laboratory, ends));
     }
 
     /**
-     * Returns whether all founders are parties of the card. Cards with restricted parties are left alone, because
-     * {@link PrivacyWorkload} depends on them.
+     * Returns whether all founding members are parties of the card. Cards with fewer parties must keep them, because
+     * {@link PrivacyWorkload} depends on that.
      */
     private boolean hasAllFounders(Object card) {
         JsonObject json =
@@ -190,8 +194,8 @@ public final class AmendmentWorkload implements AutoCloseable {
     }
 
     /**
-     * Applies an amendment. Returns as soon as one service has seen it take effect on lane 0, so the next amendment
-     * starts while other lanes are still switching.
+     * Puts a new version of the consortium document in force. Returns as soon as one service has seen it take effect on
+     * lane 0, so that the next version is proposed while other lanes are still switching.
      */
     private void amend(
             String description, Map<OrganizationId, Organization> members, Map<Section, SectionTerms> sections)
@@ -219,7 +223,9 @@ public final class AmendmentWorkload implements AutoCloseable {
         progress.accept("applied consortium version %d, which %s".formatted(epoch.version(), description));
     }
 
-    /** Signs the amendment for all members of the new version, with both their old and their new keys. */
+    /**
+     * Signs the new version of the consortium document for each of its members, with both their old and their new keys.
+     */
     private Amendment sign(Amendment amendment) throws IOException {
         byte[] bytes = amendment.signedBytes();
         List<MemberSignature> signatures = new ArrayList<>();

@@ -28,7 +28,10 @@ import java.util.stream.Stream;
 public final class ChangeWorkload {
     private static final int CONCURRENCY = 12;
 
-    /** The shares of the kinds of changes, in percent. The remainder are new entries. */
+    /**
+     * The percentage of changes that correct an existing entry. The following constants give the other percentages, and
+     * the remainder add new entries.
+     */
     private static final int CORRECTIONS = 25;
 
     private static final int STALE_CORRECTIONS = 8;
@@ -45,6 +48,8 @@ public final class ChangeWorkload {
     private int next;
 
     /**
+     * Creates the workload without starting it.
+     *
      * @param beforeSend receives the number of changes sent so far; the next change is sent when its future completes
      */
     public ChangeWorkload(
@@ -60,13 +65,15 @@ public final class ChangeWorkload {
         this.context = vertx.getOrCreateContext();
     }
 
-    /** An open card, as this workload knows it. */
+    /** A card that this workload created, with the entries that it has added. */
     private record Card(String id, String patient, List<Finding> findings) {}
 
     /** An entry, with the ids of the changes that created its versions. */
     private record Finding(String id, List<String> versions) {}
 
-    /** Opens {@code openings} cards, then sends changes until the total is {@code changes}. Returns all submissions. */
+    /**
+     * Creates {@code openings} cards, then sends changes until the total is {@code changes}. Returns all submissions.
+     */
     public Future<List<SentChange>> run(int openings, int changes) {
         return parallel(openings, this::open)
                 .compose(v -> parallel(changes - openings, this::change))

@@ -1,7 +1,7 @@
 package health.countersign.faults.load;
 
 /**
- * A unique string that was committed. A service that shows it can read its change.
+ * A unique string in a committed entry. If a service's response contains the string, that service can read the change.
  *
  * @param change the change that added the string
  */

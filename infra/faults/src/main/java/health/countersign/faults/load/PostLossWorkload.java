@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Sends changes to existing cards while nothing else is in flight, so every new entry and every correction of a current
- * version must be committed. The methods block.
+ * Sends changes to existing cards to check that they still work around a data loss. Nothing else is in flight, so every
+ * new entry and every correction of a current version must be committed. The methods block.
  */
 public final class PostLossWorkload implements Traffic {
     private static final String NEW = "new";
@@ -61,7 +61,7 @@ public final class PostLossWorkload implements Traffic {
         }
     }
 
-    /** Creates the workload from the cards as the first author reads them. */
+    /** Creates the workload, loading the current entries of the given cards from the first author's service. */
     public static PostLossWorkload read(
             Vertx vertx, Replicas replicas, List<OrganizationId> authors, Collection<String> ids) {
         RestClient service = replicas.of(authors.get(0)).get(0);

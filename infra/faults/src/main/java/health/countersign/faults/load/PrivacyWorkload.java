@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 
 /**
  * Runs three patient scenarios concurrently while changes are sent and faults are injected. One patient grants and then
- * revokes a consent. One grants a consent and has her entries erased. The records of the third arrive as a FHIR
- * transaction. The first two have cards with two parties. Requests that fail because of an amendment or a fault are
- * retried.
+ * revokes a consent. Another grants a consent and has her entries erased. Each of these two has a card with two
+ * parties. The records of the third patient arrive as a FHIR transaction. Requests are retried if they fail because of
+ * a fault or an update of the consortium document.
  */
 public final class PrivacyWorkload implements AutoCloseable {
     private static final Duration RECEIPTS_TIMEOUT = Duration.ofMinutes(2);
@@ -44,7 +44,12 @@ public final class PrivacyWorkload implements AutoCloseable {
         }
     }
 
-    /** @param medical the medical organizations; the first reads by consent, and the next two are the parties */
+    /**
+     * Creates the workload without starting it.
+     *
+     * @param medical the medical organizations; the first gets access through patient consent, and the next two are the
+     *     parties of the cards
+     */
     public PrivacyWorkload(Vertx vertx, Replicas replicas, List<OrganizationId> medical, Consumer<String> progress) {
         this.reader = new RetryingClient(vertx, replicas, medical.get(0));
         this.author = new RetryingClient(vertx, replicas, medical.get(1));
@@ -53,7 +58,8 @@ public final class PrivacyWorkload implements AutoCloseable {
     }
 
     /**
-     * Starts the scenarios. Most of their steps wait for the first amendment, which {@link AmendmentWorkload} applies.
+     * Starts the patient scenarios. Most of their steps wait for the first update of the consortium document, which
+     * {@link AmendmentWorkload} applies.
      */
     public void start() {
         Stream.<Runnable>of(this::revokeConsent, this::eraseEntries, this::sendTransaction)
@@ -84,8 +90,8 @@ public final class PrivacyWorkload implements AutoCloseable {
     }
 
     /**
-     * Has each holder approve the erasure until the author's service has received the approval. Returns whether the
-     * erasure was committed.
+     * Has each organization that holds the data approve the erasure, retrying until the author's service has received
+     * the approval. Returns whether the erasure was committed.
      */
     private boolean approveErasure(String erasure) {
         Buffer approval = JsonObject.of("approve", true).toBuffer();
@@ -131,7 +137,7 @@ public final class PrivacyWorkload implements AutoCloseable {
     }
 
     private Card open() {
-        return author.until("a card with two parties to be opened", () -> {
+        return author.until("a card with two parties to be created", () -> {
             String patient = UUID.randomUUID().toString();
             Change opening = Change.of("opening")
                     .entry(FhirSamples.patient(patient))
@@ -148,9 +154,9 @@ public final class PrivacyWorkload implements AutoCloseable {
     }
 
     /**
-     * Writes a Consent, with the patient's id as its id, between two entries, and waits until the reader has the second
-     * entry. The reader requests the first entry automatically, and may receive it after the consent has ended or the
-     * section is erased.
+     * Adds an entry, a Consent and a second entry to the card, then waits until the permitted organization can read the
+     * second entry. That organization requests the first entry automatically, and may receive it after the consent has
+     * ended or the section is erased. The Consent's id is the patient's id.
      */
     private void grantConsent(Card card) {
         addNote(card);
@@ -180,7 +186,7 @@ public final class PrivacyWorkload implements AutoCloseable {
 
     /**
      * Submits the change until the card has an entry with the text, and returns that entry's version. It checks the
-     * card because the service may also resubmit a change.
+     * card before each attempt, because the service may have resubmitted the change automatically.
      */
     private String write(Card card, Change change, String text) {
         return author.until(
@@ -203,7 +209,10 @@ public final class PrivacyWorkload implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Gives each holder time to receive all receipts. The invariant checks report any that are still missing. */
+    /**
+     * Waits, up to a timeout, until each organization that held erased data has the erasure confirmations of all the
+     * others. The invariant checks report any that are still missing.
+     */
     public void awaitReceipts() {
         List<RetryingClient> holders = List.of(reader, author, party);
         for (String erasure : erasures) {

@@ -82,8 +82,8 @@ public final class Replicas implements AutoCloseable {
     }
 
     /**
-     * Returns whether to retry. Another replica, or this one later, may know the card, or have a clock that accepts the
-     * token.
+     * Returns whether to retry a failed request. This includes 404 and 401, because a replica may not know the card
+     * yet, or its shifted clock may reject the token.
      */
     private static boolean isRetryable(Response reply) {
         return reply.problem().retryable()

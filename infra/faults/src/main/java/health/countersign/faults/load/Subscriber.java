@@ -27,9 +27,10 @@ public final class Subscriber implements AutoCloseable, EventStream.Listener {
     }
 
     /**
-     * A recorded event or stream incident.
+     * An event, or a problem with the event stream, that the subscriber recorded.
      *
-     * @param type an event's step, or {@code gap}, {@code broken} or {@code turned-away}
+     * @param type the event's stage, such as {@code committed}; or {@code gap}, {@code broken} or {@code turned-away}
+     *     for a stream problem
      */
     public record Observation(String type, String change, String card) {}
 

@@ -15,14 +15,17 @@ public enum FaultKind {
     KILL_LEDGER,
     /** An organization's disk is full. */
     DISK_FULL,
-    /** SIGSTOP, followed later by SIGCONT. The process keeps its resources and resumes after time has moved on. */
+    /**
+     * Suspends a service with SIGSTOP and later resumes it with SIGCONT. The process keeps its resources while time
+     * passes.
+     */
     PAUSE_SERVICE,
     PAUSE_VALIDATOR,
     PAUSE_BROKER,
     PAUSE_LEDGER,
     /** Kills all processes at once, except the broker and the ledger. */
     KILL_EVERYBODY,
-    /** Halts a program at a critical point. See {@link health.countersign.faults.agent.KillPoint}. */
+    /** Crashes a program at a chosen place in its code. See {@link health.countersign.faults.agent.KillPoint}. */
     KILL_AT_POINT,
     /** Shifts a program's clock by up to two hours. */
     CLOCK_JUMP,
@@ -34,7 +37,7 @@ public enum FaultKind {
     LOG_DELAY,
     LOG_CUT,
     LOG_HALF_CLOSE,
-    /** Appends unchanged duplicates of records to each change-processing topic. */
+    /** Appends exact duplicates of records to the Kafka topics that carry changes and batches. */
     DUPLICATES,
     /** Writes invalid records to every topic. */
     POISON

@@ -10,25 +10,30 @@ import java.util.stream.IntStream;
 /**
  * The faults of a run in chronological order. The same seed gives the same plan.
  *
- * @param losses the permanent losses, which are injected one by one after all changes have ended
+ * @param losses the permanent data losses, which are injected one by one after all changes have an outcome
  */
 public record FaultPlan(long seed, List<PlannedFault> faults, List<Loss> losses) {
     private static final int MIN_FAULTS = 8;
     private static final int EXTRA_FAULTS_BOUND = 6;
 
-    /** One in this many faults is a halt at a kill point, because there are many kill points. */
+    /**
+     * The odds (one in this many) that a random fault is a crash at a chosen place in the code. Such crashes are
+     * favored because there are many places to cover.
+     */
     private static final int KILL_POINT_ODDS = 4;
 
     /** The number of faults per run that are chosen round-robin, so that a few consecutive seeds cover every kind. */
     private static final int ROUND_ROBIN = 3;
 
-    /** The number of losses per run. They are chosen round-robin, so that two consecutive seeds cover all of them. */
+    /**
+     * The number of data losses per run. They are chosen round-robin, so that two consecutive seeds cover every kind.
+     */
     private static final int LOSSES = 2;
 
     private static final int MIN_MILLIS = 300;
     private static final int MAX_MILLIS = 3_000;
 
-    /** One in this many ledger outages lasts one to two minutes. */
+    /** The odds (one in this many) that a ledger outage lasts one to two minutes. */
     private static final int LONG_OUTAGE_ODDS = 10;
 
     private static final int LONG_OUTAGE_MILLIS = 60_000;
@@ -39,10 +44,11 @@ public record FaultPlan(long seed, List<PlannedFault> faults, List<Loss> losses)
     }
 
     /**
-     * Creates the plan for a run with the given number of changes. No fault starts in the first or last tenth.
+     * Creates the plan for a run with the given number of changes. No fault starts during the first or last tenth of
+     * the changes.
      *
      * @param possible the faults that the infrastructure supports
-     * @param losable the losses that the infrastructure supports
+     * @param losable the data losses that the infrastructure supports
      */
     public static FaultPlan of(long seed, int changes, Set<FaultKind> possible, Set<Loss> losable) {
         Random random = new Random(seed);
@@ -75,8 +81,8 @@ public record FaultPlan(long seed, List<PlannedFault> faults, List<Loss> losses)
     }
 
     /**
-     * Picks a random kind. Killing all programs costs as much as all other faults of a run, so it is left to the
-     * round-robin picks.
+     * Picks a random kind of fault. It avoids the fault that kills all programs, which takes as long as all other
+     * faults of a run. That fault is still chosen round-robin.
      */
     private static FaultKind randomKind(Random random, List<FaultKind> kinds) {
         FaultKind kind = kinds.get(random.nextInt(kinds.size()));

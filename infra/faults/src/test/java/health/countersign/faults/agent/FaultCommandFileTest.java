@@ -36,7 +36,10 @@ class FaultCommandFileTest {
         assertThat(commands.isApplied()).isFalse();
     }
 
-    /** The program may be about to apply the intermediate command, which would halt it. */
+    /**
+     * Checks that a command sent a second time must be acknowledged again. The program may be about to apply a crash
+     * command that was sent in between.
+     */
     @Test
     void repeatedCommandNeedsNewAcknowledgment() {
         FaultCommandFile commands = new FaultCommandFile(directory.resolve("clinic.order"));

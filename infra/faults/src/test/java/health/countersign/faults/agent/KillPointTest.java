@@ -7,7 +7,10 @@ import net.bytebuddy.description.method.MethodDescription;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Checks that the method of each kill point exists. After a rename, the point would silently never be reached. */
+/**
+ * Checks that the target method of each kill point (a place where a test can crash the process) exists. If such a
+ * method were renamed, the crash would silently never happen.
+ */
 class KillPointTest {
     @ParameterizedTest
     @EnumSource

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the privacy checks on a card with two parties that the clinic temporarily reads by consent. */
+/**
+ * Tests the privacy checks on a card with two parties. A third organization, the clinic, can read the card for a while
+ * through patient consent.
+ */
 class PrivacyInvariantsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String GROUP = "'group':['one','two'],'commitment':";

@@ -47,7 +47,7 @@ class FaultPlanTest {
         assertThat(kinds).isEqualTo(ALL);
     }
 
-    /** CI runs the first seed, so it must include this fault. */
+    /** Checks that the first seed includes the loss of Kafka's latest records, because CI runs that seed. */
     @Test
     void firstSeedIncludesLogTruncation() {
         assertThat(plan(1).faults()).extracting(PlannedFault::kind).contains(FaultKind.LOSE_LOG_END);

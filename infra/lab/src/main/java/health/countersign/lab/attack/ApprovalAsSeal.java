@@ -4,7 +4,10 @@ import health.countersign.domain.EndorsedChange;
 import health.countersign.ledger.UnsignedTransaction;
 import java.util.Optional;
 
-/** Uses signatures made with approval keys where the lane's lock requires batch signatures. */
+/**
+ * A simulated attack that signs a batch with change approvals, and then with approval keys, instead of seals. The
+ * ledger must reject both transactions.
+ */
 final class ApprovalAsSeal extends Attack {
     ApprovalAsSeal() {
         super(

@@ -28,9 +28,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The clients and test data that all attacks share.
+ * The clients, test data and common steps that all simulated attacks use.
  *
- * @param victim a card with some committed changes
+ * @param victim the card under attack, which has some committed changes
  */
 public record AttackContext(
         ConsortiumClients clients,
@@ -62,15 +62,15 @@ public record AttackContext(
                 .compose(clients.outcomes()::of));
     }
 
-    /** Returns whether a valid change to the victim's card can still be committed. */
+    /** Submits a valid change to the card under attack, and returns whether it is committed. */
     boolean validChangeCommits() throws TimeoutException {
         return outcome(clients.submit(roles.author(), victim.card().value(), victim.validChange()))
                 .isCommitted();
     }
 
     /**
-     * Publishes a batch draft to the event log, as a dishonest validator would. The attack is blocked if all members
-     * object with the given condition and none signs.
+     * Publishes an unsigned batch with the given change to Kafka, as a dishonest validator would. The attack is blocked
+     * if every member objects, citing the given condition, and none signs.
      */
     Result offerDraft(int lane, EndorsedChange change, BatchCondition condition) throws TimeoutException {
         UnsignedTransaction draft = await(forger.draft(lane, List.of(change)));
@@ -84,12 +84,12 @@ public record AttackContext(
                 .formatted(everybody.size(), condition.wire(), condition.description()));
     }
 
-    /** Returns the change that added the victim's Observation, as stored on the ledger. */
+    /** Returns the change that added the Observation to the card under attack, as stored on the ledger. */
     EndorsedChange observationChange() throws TimeoutException {
         return await(forger.committed(victim.transaction(), victim.observation()));
     }
 
-    /** Returns a well-formed proposal for the victim's card whose content no member has seen. */
+    /** Returns a well-formed proposed change to the card under attack. No member has seen the change's content. */
     Proposal unseenProposal(Bytes ciphertext) throws TimeoutException {
         return forger.proposal(
                 victim.card(),
@@ -99,14 +99,17 @@ public record AttackContext(
                 observationChange().header());
     }
 
-    /** Returns the unsigned next transaction of the victim's lane, with the given change. */
+    /**
+     * Builds the next ledger transaction for the lane of the card under attack. It contains the given change and is
+     * unsigned.
+     */
     UnsignedTransaction draft(EndorsedChange change) throws TimeoutException {
         return await(forger.draft(lane(victim.card()), List.of(change)));
     }
 
     /**
-     * Posts a draft to the ledger with the given signatures, valid or not. Returns the ledger's error class if it
-     * rejects the transaction.
+     * Attaches the given signatures, valid or not, to a transaction and posts it to the ledger. Returns the name of the
+     * ledger's error, or empty if the ledger accepts the transaction.
      */
     Optional<String> tryPost(UnsignedTransaction draft, Function<OrganizationId, Signature> signature)
             throws TimeoutException {
@@ -125,7 +128,10 @@ public record AttackContext(
         }
     }
 
-    /** Returns a result that counts as blocked if the service refuses the change or the change is not committed. */
+    /**
+     * Waits for the outcome of a malicious change. The attack is reported as blocked if the service rejects the request
+     * or the change is never committed.
+     */
     Result expectFailure(Future<Response> sent) throws TimeoutException {
         Response response = await(sent);
         if (!response.isSuccess()) {

@@ -58,7 +58,8 @@ public final class Attacks {
             return attack.run(context);
         } catch (TimeoutException timeout) {
             return Attack.Result.succeeded("timed out waiting for the result of the attack");
-        } catch (Exception failure) { // an attack can fail in many ways, and a failed attack proves nothing
+        } catch (Exception failure) {
+            // Report any failure as not blocked, because an attack that did not run proves nothing.
             return Attack.Result.succeeded("the attack could not be carried out: " + failure);
         }
     }

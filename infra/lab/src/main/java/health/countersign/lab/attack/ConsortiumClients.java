@@ -31,7 +31,7 @@ public record ConsortiumClients(
         RetryingSender retrying,
         OutcomeCollector outcomes,
         Ledger ledger) {
-    /** Opens a card, and retries while the service reports a retryable problem. */
+    /** Creates a card with the given first change. Retries while the service reports a retryable error. */
     public Future<AcceptedChange> open(OrganizationId author, Change change) {
         String key = UUID.randomUUID().toString();
         return AcceptedChange.requireSuccess(retrying.send(() -> members.open(author, change, key)))

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
-/** A majority of members signs a batch with a change that nobody approved. The ledger has to accept the transaction. */
+/**
+ * A simulated attack in which a majority of members signs a batch with a change that nobody approved. The ledger
+ * accepts the transaction, so the members must detect and ignore the change.
+ */
 final class DishonestSeals extends Attack {
     private String flawed = "";
 
@@ -24,7 +27,7 @@ final class DishonestSeals extends Attack {
         super(
                 "a batch signed by dishonest members",
                 "three members sign a batch that contains an unapproved change; the ledger has to accept it",
-                "all members detect that the change has no quorum, none applies it, and the lane continues");
+                "all members detect that the change lacks the required approvals, none applies it, and" + " later changes still commit");
     }
 
     /**
@@ -76,6 +79,6 @@ final class DishonestSeals extends Attack {
                 .map(Violation::line)
                 .map(line -> Result.blocked("the change was flagged and not applied, and the lane continues: " + line))
                 .findFirst()
-                .orElseGet(() -> Result.succeeded("ledger verification did not flag the change's missing quorum"));
+                .orElseGet(() -> Result.succeeded("ledger verification did not report that the change lacks the required approvals"));
     }
 }

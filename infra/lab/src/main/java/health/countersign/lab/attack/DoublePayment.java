@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Submits the same payment twice concurrently, each time as a new entry. */
+/**
+ * A simulated attack that submits the same payment twice concurrently, under different resource ids. Only one may be
+ * committed.
+ */
 final class DoublePayment extends Attack {
     DoublePayment() {
         super(

@@ -10,7 +10,10 @@ import health.countersign.lab.client.OutcomeCollector.Outcome;
 import health.countersign.platform.log.Topic;
 import java.util.List;
 
-/** The author of an unreadable change forges approvals in the names of the other medical organizations. */
+/**
+ * A simulated attack in which an author submits a change that nobody can decrypt, and forges the other medical
+ * organizations' approvals of it.
+ */
 final class ForgedApproval extends Attack {
 
     ForgedApproval() {

@@ -72,8 +72,8 @@ public final class MessageForger {
     }
 
     /**
-     * Returns a well-formed medical proposal for an open card, with a new touch key and content that no member has
-     * seen.
+     * Returns a well-formed proposed change to the medical section of an existing card. It has a random touch key, and
+     * no member has seen its content.
      */
     Proposal proposal(CardId card, OrganizationId author, ChangeId requires, Bytes ciphertext, Header template) {
         Header header = new Header(
@@ -94,10 +94,7 @@ public final class MessageForger {
         return new Proposal(header, approvalKey(author).sign(Proposal.signedBytes(header)));
     }
 
-    /**
-     * Returns an approval in one organization's name, signed with the key of the given signer, which may be another
-     * organization.
-     */
+    /** Returns an approval that claims to come from {@code name} but is signed with the key of {@code signer}. */
     Approval approval(Proposal proposal, OrganizationId name, OrganizationId signer) {
         Basis basis = document.reads(name, proposal.header().section()) ? Basis.CONTENT : Basis.HEADER;
         byte[] bytes = Approval.signedBytes(document.version(), proposal.id(), name, basis, List.of());

@@ -7,7 +7,10 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 
-/** Submits a claim for a visit that never happened, with a citation derived from that of a real visit. */
+/**
+ * A simulated attack that submits a claim for a visit that never happened. It forges the citation (proof that the visit
+ * was committed) from that of a real visit.
+ */
 final class PhantomClaim extends Attack {
     PhantomClaim() {
         super(
@@ -27,7 +30,10 @@ final class PhantomClaim extends Attack {
                 .submit(context.roles().billing(), victim.card().value(), claim));
     }
 
-    /** Returns a copy of the citation with a different id. All hashes are unchanged. */
+    /**
+     * Returns a copy of a citation (proof that an entry was committed) with the entry's id replaced. The hashes are
+     * unchanged, so the proof becomes invalid.
+     */
     private static Buffer withId(Buffer citation, String id) {
         JsonObject tree = new JsonObject(citation);
         JsonArray opened = tree.getJsonArray("opened");

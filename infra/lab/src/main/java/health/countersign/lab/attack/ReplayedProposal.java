@@ -6,16 +6,17 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.platform.log.Topic;
 import java.util.List;
 
-/** Replays a committed proposal byte for byte, and offers it in another batch. */
+/**
+ * A simulated attack that publishes an already committed change to Kafka again, byte for byte, and proposes a second
+ * batch with it.
+ */
 final class ReplayedProposal extends Attack {
 
     ReplayedProposal() {
         super(
                 "a replayed proposal",
-                "a committed change is appended to the event log again and put in a new draft batch with"
-                        + " its old approvals",
-                "every member objects to the draft batch, later changes commit, and the change is"
-                        + " committed only once");
+                "a committed change is published to Kafka again and put in a new unsigned batch with its" + " old approvals",
+                "every member refuses to sign the new batch, later changes still commit, and the" + " replayed change is committed only once");
     }
 
     @Override

@@ -8,8 +8,8 @@ import health.countersign.domain.Role;
 import java.util.List;
 
 /**
- * Assigns organizations to the parts in a scenario, based on their consortium roles. The demo needs all roles, while
- * other users need only some.
+ * Chooses which organizations act as hospital, billing office and insurer in a scenario, based on their roles in the
+ * consortium. A missing role causes an error only when it is requested.
  */
 public record RoleAssignment(ConsortiumDocument document) {
 

@@ -6,7 +6,7 @@ import health.countersign.lab.client.OutcomeCollector.Outcome;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 
-/** Corrects an Observation based on a version that another correction has already replaced. */
+/** A simulated attack that corrects an Observation based on an outdated version. The correction must be refused. */
 final class StaleBase extends Attack {
     StaleBase() {
         super(

@@ -17,15 +17,17 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 
-/** A single member writes directly to the ledger: first a batch that spends a lane's head, then a lane of its own. */
+/**
+ * A simulated attack in which one member writes directly to the ledger. It first tries to append a batch to a lane with
+ * only its own signature, and then creates a rogue lane.
+ */
 final class StraightToLedger extends Attack {
     StraightToLedger() {
         super(
                 "an unapproved transaction written directly to the ledger",
                 "one member sends a batch with only its own signature, then creates a rogue lane next to"
                         + " the agreed lanes",
-                "the ledger rejects the batch; it stores the rogue lane, but verification reports that"
-                        + " lane as foreign");
+                "the ledger rejects the batch; it stores the rogue lane, but verification reports that" + " the lane is not the consortium's");
     }
 
     @Override
@@ -45,10 +47,10 @@ final class StraightToLedger extends Attack {
         return context.await(context.clients().audit()).foreign().contains(lane.id())
                 ? Result.blocked("the ledger rejected the batch: %s; verification reports the rogue lane as foreign"
                         .formatted(error.get()))
-                : Result.succeeded("verification did not report the rogue lane as foreign");
+                : Result.succeeded("verification failed to report that the attacker's rogue lane does not belong to" + " the consortium");
     }
 
-    /** Returns a transaction that poses as the genesis of a lane and is signed by only one member. */
+    /** Returns a transaction that imitates the first transaction of a lane but is signed by only one member. */
     private static Transaction rogueGenesis(AttackContext context, SigningKey key) {
         String owner = Base58.encode(key.publicKey().bytes());
         Asset agreed = context.forger()

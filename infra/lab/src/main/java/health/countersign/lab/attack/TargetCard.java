@@ -11,12 +11,12 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 
 /**
- * The card of a fictitious patient with a committed Encounter, Observation and Claim.
+ * The card that simulated attacks target: a fictitious patient with a committed Encounter, Observation and Claim.
  *
- * @param opening the change that opened the card
+ * @param opening the change that created the card
  * @param observation the change that added the Observation
- * @param transaction the ledger transaction that contains that change
- * @param visitCitation the citation of the Encounter that the claim includes
+ * @param transaction the ledger transaction that contains the Observation's change
+ * @param visitCitation the proof, included with the Claim, that the Encounter was committed
  */
 public record TargetCard(
         CardId card,

@@ -4,15 +4,14 @@ import health.countersign.domain.BatchCondition;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Proposal;
 
-/** Offers a batch with a change that no reader of its section has approved. */
+/** An attack that asks the members to sign a batch with a medical change that no clinician has approved. */
 final class TooFewSigners extends Attack {
 
     TooFewSigners() {
         super(
                 "a change with too few approvals",
-                "a draft batch contains a medical change approved by the billing office and the insurer,"
-                        + " but by no clinician",
-                "every member objects to the batch, and none signs it");
+                "a batch offered for signing contains a medical change approved by the billing office" + " and the insurer, but by no clinician",
+                "every member rejects the batch with a signed objection, and none signs the batch");
     }
 
     @Override

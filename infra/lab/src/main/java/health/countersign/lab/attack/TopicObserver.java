@@ -20,7 +20,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Reads the topics, as anyone with access to the event log can, and stores the events. Thread-safe. */
+/**
+ * Records the events on the Kafka topics, so that an attack can wait for the members' reactions. It needs only read
+ * access to Kafka. Thread-safe.
+ */
 public final class TopicObserver {
     private static final Set<Topic> WATCHED =
             Set.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.SEALS, Topic.OUTCOMES, Topic.BATCHES);
@@ -37,7 +40,7 @@ public final class TopicObserver {
 
     private TopicObserver() {}
 
-    /** Starts observing at the current end of the topics. */
+    /** Starts recording events from the current end of each watched Kafka topic. */
     public static Future<TopicObserver> watch(EventLog log, int lanes) {
         TopicObserver observer = new TopicObserver();
         Set<TopicLane> all = TopicLane.all(WATCHED, lanes);
@@ -77,8 +80,8 @@ public final class TopicObserver {
     }
 
     /**
-     * Completes when each of the given organizations has objected to the batch with the given condition. Fails if any
-     * member has signed the batch by then.
+     * Completes when each given organization has published an objection (a signed rejection) to the batch that names
+     * the given violated condition. Fails if any member has signed the batch by then.
      */
     Future<Void> awaitObjections(BatchPosition batch, BatchCondition condition, Set<OrganizationId> members) {
         return Future.all(members.stream()
@@ -92,7 +95,7 @@ public final class TopicObserver {
                                         signed -> signed.seal().batch().equals(batch))
                                 == 0
                         ? Future.succeededFuture()
-                        : Future.failedFuture("a member has signed the batch"));
+                        : Future.failedFuture("a member signed the invalid batch instead of rejecting it"));
     }
 
     private static boolean matches(Objection objection, BatchPosition batch, BatchCondition condition) {

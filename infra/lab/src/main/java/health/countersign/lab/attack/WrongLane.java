@@ -4,14 +4,17 @@ import health.countersign.domain.BatchCondition;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Proposal;
 
-/** Offers a change in a batch of a lane that its card does not belong to, where its base versions are not tracked. */
+/**
+ * An attack that puts a change into a batch of the wrong lane. That lane does not track the card's versions, so it
+ * could not detect conflicting changes.
+ */
 final class WrongLane extends Attack {
 
     WrongLane() {
         super(
                 "a change on the wrong lane",
-                "a draft batch contains a fully approved change to a card that belongs to a different lane",
-                "every member objects to the batch, and none signs it");
+                "a batch offered for signing contains a fully approved change to a card that belongs to" + " a different lane",
+                "every member rejects the batch with a signed objection, and none signs the batch");
     }
 
     @Override

@@ -4,7 +4,10 @@ import health.countersign.client.ProblemException;
 import health.countersign.client.Response;
 import io.vertx.core.Future;
 
-/** A change that a service accepted. It is in the event log and will be decided. */
+/**
+ * The ids of a change that a service accepted, and of its card. The change is stored in Kafka, but may not be decided
+ * yet.
+ */
 public record AcceptedChange(String card, String change) {
     /** Parses a service's 202 response. */
     public static AcceptedChange of(Response response) {
@@ -12,7 +15,7 @@ public record AcceptedChange(String card, String change) {
                 response.json().getString("card"), response.json().getString("change"));
     }
 
-    /** Returns a future that fails with the service's problem if the response is not successful. */
+    /** Passes on a successful response. For an error response, the future fails with a {@code ProblemException}. */
     public static Future<Response> requireSuccess(Future<Response> sent) {
         return sent.compose(response -> response.isSuccess()
                 ? Future.succeededFuture(response)

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Clients for the services of the consortium's organizations. Each service is called on behalf of its own organization
- * unless a caller is given.
+ * REST clients for the services of all organizations. By default, a client authenticates as the organization that runs
+ * the service.
  */
 public final class MemberClients implements AutoCloseable {
     private final Vertx vertx;
@@ -48,7 +48,7 @@ public final class MemberClients implements AutoCloseable {
                         RestClient.of(vertx, service, () -> Future.succeededFuture(tokens.of(caller, organization))));
     }
 
-    /** Opens a card. */
+    /** Submits the change that creates a new card. */
     public Future<Response> open(OrganizationId author, Change change, String idempotencyKey) {
         return of(author).post("/v1/cards", change.json(), Optional.of(idempotencyKey));
     }
@@ -58,7 +58,7 @@ public final class MemberClients implements AutoCloseable {
         return of(author).post("/v1/cards/%s/changes".formatted(card), change.json(), Optional.of(idempotencyKey));
     }
 
-    /** Fetches an organization's report of a change. */
+    /** Fetches the status report of a change from an organization's service. */
     public Future<Response> proposal(OrganizationId organization, String change) {
         return of(organization).get("/v1/proposals/" + change);
     }
@@ -69,8 +69,8 @@ public final class MemberClients implements AutoCloseable {
     }
 
     /**
-     * Fetches a citation, which discloses selected leaves of an entry, for a claim by an organization that may not read
-     * the entry.
+     * Fetches a citation: selected fields of an entry, with Merkle proofs. An organization that may not read the entry
+     * needs a citation to refer to it in a claim.
      */
     public Future<Response> citation(
             OrganizationId owner, OrganizationId caller, String card, String change, String entry) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Collects the outcomes of changes from the event stream, including outcomes that have not been requested yet.
+ * Records the outcome of every change on the event stream. A caller can wait for an outcome before or after it arrives.
  * Thread-safe.
  */
 public final class OutcomeCollector implements EventStream.Listener {
@@ -72,7 +72,7 @@ public final class OutcomeCollector implements EventStream.Listener {
         return promise(change).future();
     }
 
-    /** Returns the refusals of a change, each as {@code organization: code}. */
+    /** Returns the reviewers' refusals of a change, each as the organization's id, a colon and the reason codes. */
     public synchronized List<String> refusals(String change) {
         return refusals.getOrDefault(change, List.of()).stream()
                 .map(event -> event.data().getString("organization") + ": "

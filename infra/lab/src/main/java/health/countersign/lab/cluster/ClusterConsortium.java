@@ -37,7 +37,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * A consortium that is provisioned on a cluster, with folders, databases, topics, ACLs and lanes. Provisioning is
+ * Provisions a consortium on a local cluster: its folders, databases, Kafka topics, ACLs and lanes. Provisioning is
  * idempotent.
  */
 public final class ClusterConsortium {
@@ -52,7 +52,8 @@ public final class ClusterConsortium {
     }
 
     /**
-     * Founds the consortium in its directory unless it exists, and creates everything that its programs need.
+     * Creates the consortium in its directory unless it exists, then provisions its databases, Kafka topics, ACLs and
+     * lanes.
      *
      * @param progress receives the name of each completed step
      * @throws TimeoutException if Kafka takes longer than three minutes
@@ -91,7 +92,10 @@ public final class ClusterConsortium {
         return folder;
     }
 
-    /** Returns the endpoints through which programs reach the cluster, each with its own certificate and database. */
+    /**
+     * Returns the addresses of Kafka, the ledger and the databases, together with the credentials that each program
+     * uses for them.
+     */
     public InfrastructureEndpoints endpoints() {
         return new InfrastructureEndpoints(
                 List.of(cluster.kafka().bootstrapServers().split(",")),

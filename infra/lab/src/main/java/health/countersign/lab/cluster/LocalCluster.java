@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Kafka, the ledger and an optional database server for read models, running as real processes on this machine. The
- * processes outlive this JVM. All of their state is in one directory, where a later command can find them again.
+ * Kafka, the ledger and an optional PostgreSQL server, running as real processes on this machine. The processes outlive
+ * this JVM. All of their state is in one directory, where a later command can find them again.
  */
 public final class LocalCluster {
     private final KafkaCluster kafka;
@@ -71,7 +71,7 @@ public final class LocalCluster {
         return ledger;
     }
 
-    /** Returns the database server, or empty if read models are stored in files. */
+    /** Returns the PostgreSQL server, or empty if the organizations' databases are SQLite files. */
     public Optional<PostgresServer> postgres() {
         return postgres;
     }

@@ -19,8 +19,8 @@ public final class ProgramProcess {
     private static final String MAIN = "health.countersign.lab.LabMain";
 
     /**
-     * The JVM options. The C2 compiler is disabled, because many short-lived processes share a few cores and it would
-     * not pay off.
+     * The JVM options of each child process. The C2 compiler is disabled, because it does not pay off when many
+     * short-lived processes share a few cores.
      */
     private static final List<String> JVM_OPTIONS =
             List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
@@ -60,7 +60,8 @@ public final class ProgramProcess {
                                 settings.file().toString())),
                 settings.overlay(),
                 logs);
-        // Kill a leftover process of an aborted run. It holds our ports, and nothing else would stop it.
+        // Kill any process that an aborted run left behind. It would hold this program's ports, and nothing else would
+        // stop it.
         ManagedProcess.find(logs, settings.name()).ifPresent(ManagedProcess::kill);
         ProgramProcess started = new ProgramProcess(spec, URI.create("http://127.0.0.1:" + settings.management()));
         started.restart();

@@ -1,9 +1,9 @@
 package health.countersign.lab.cluster;
 
 /**
- * The number of replicas of each program. The replicas of a service share their organization's store. Validators belong
- * to different organizations. Notification services share their cursor key, so that a subscriber can resume at any of
- * them.
+ * The number of replicas of each program. The replicas of a service share their organization's database. Each validator
+ * belongs to a different organization. Notification services share the key that protects stream cursors, so that a
+ * subscriber can resume at any of them.
  */
 public record ReplicaCounts(int services, int validators, int notifications) {
     public static final ReplicaCounts ONE = new ReplicaCounts(1, 1, 1);

@@ -17,11 +17,8 @@ import picocli.CommandLine.Option;
         name = "cluster",
         description = {
             "Runs Kafka, BigchainDB and PostgreSQL as real processes on this machine.",
-            "The cluster is the infrastructure that the organizations share: Kafka brokers, BigchainDB"
-                    + " nodes with Tendermint, and a PostgreSQL server for the read models."
-                    + " The processes keep running after the command exits.",
-            "This requires Python 3.10 or 3.11 with venv, Go 1.21 or newer, and the PostgreSQL server "
-                    + "(unless --no-postgres is given)."
+            "The cluster is the infrastructure that the organizations share: Kafka brokers, BigchainDB" + " nodes with Tendermint, and a PostgreSQL server for the organizations' databases." + " The processes keep running after the command exits.",
+            "The cluster requires Python 3.10 or 3.11 with venv, Go 1.21 or newer, and the PostgreSQL" + " server (unless --no-postgres is given)."
         },
         footer = {
             "  countersign cluster up",
@@ -63,7 +60,7 @@ public final class ClusterCommand extends CommandGroup {
                         null));
     }
 
-    /** {@code countersign cluster up}. */
+    /** {@code countersign cluster up}: starts the cluster processes that are not running. */
     @Command(
             name = "up",
             description = {
@@ -92,7 +89,7 @@ public final class ClusterCommand extends CommandGroup {
         }
     }
 
-    /** {@code countersign cluster status}. */
+    /** {@code countersign cluster status}: prints the status and address of each cluster process. */
     @Command(
             name = "status",
             description = "Shows the status and address of each cluster process.",
@@ -114,7 +111,7 @@ public final class ClusterCommand extends CommandGroup {
         }
     }
 
-    /** {@code countersign cluster down}. */
+    /** {@code countersign cluster down}: stops the cluster processes and keeps their data. */
     @Command(
             name = "down",
             description = {

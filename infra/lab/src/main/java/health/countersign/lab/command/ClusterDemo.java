@@ -25,7 +25,11 @@ final class ClusterDemo {
     private final ClusterOptions size;
     private final Consumer<RunningConsortium> afterwards;
 
-    /** @param afterwards receives the consortium at the end of the demo, while it is still running */
+    /**
+     * Creates a demo for the cluster in the given directory.
+     *
+     * @param afterwards receives the consortium at the end of the demo, while it is still running
+     */
     ClusterDemo(Console console, Path directory, ClusterOptions size, Consumer<RunningConsortium> afterwards) {
         this.console = console;
         this.directory = directory;

@@ -30,10 +30,13 @@ public final class ClusterOptions {
             negatable = true,
             defaultValue = "true",
             fallbackValue = "true",
-            description = "Store the read models in PostgreSQL instead of in files (default: ${DEFAULT-VALUE}).")
+            description = "Store the organizations' databases in PostgreSQL instead of in SQLite files (default:" + " ${DEFAULT-VALUE}).")
     private boolean postgres;
 
-    /** Starts the processes that are not running yet. A missing prerequisite is reported in one sentence. */
+    /**
+     * Starts the cluster processes that are not running yet, and returns the cluster. An invalid cluster size is
+     * reported as a usage error.
+     */
     LocalCluster up(Path directory, Console console) {
         try {
             return LocalCluster.up(directory, new ClusterSize(validators, brokers, postgres), console::note);

@@ -28,9 +28,7 @@ import picocli.CommandLine.ParentCommand;
         name = "demo",
         description = {
             "Runs a whole consortium, sends it patient records and attacks it.",
-            "Five organizations, a Kafka broker and a ledger node start in this JVM. The demo submits"
-                    + " complete patient records through the organizations that own them, and runs ten attacks. A"
-                    + " new process then verifies every lane, and the command reports the outcome of every entry."
+            "Five organizations, a Kafka broker and a ledger node start in this JVM. The demo submits" + " complete patient records, each FHIR resource through the organization responsible for it," + " and runs ten attacks. A new process then verifies every lane, and the command reports the" + " outcome of every resource."
         },
         footer = {
             "  countersign demo",
@@ -40,7 +38,7 @@ import picocli.CommandLine.ParentCommand;
         },
         exitCodeList = {
             "0:All entries were committed, all attacks were blocked, and verification gave the expected result.",
-            "1:At least one of these checks failed.",
+            "1:An entry was not committed, an attack was not blocked, or verification gave an unexpected result.",
             "2:Invalid usage, or no FHIR bundles were found.",
             "3:Failed to start."
         })
@@ -148,7 +146,7 @@ public final class DemoCommand extends ConsoleCommand {
 
     private int run(Console console, DemoRun run, ConsortiumFiles files, ShutdownSignal stop) throws Exception {
         LogFile.logTo(files.log(), parent.verbose());
-        // One attack needs a second lane, to which its card does not belong.
+        // Use two lanes, because one attack submits a change on a lane that its card does not belong to.
         LocalConsortiumSettings settings = new LocalConsortiumSettings(
                 files, LocalPorts.free(), Agreement.localExample().withLanes(2));
         console.line("running one broker and one ledger node in this JVM;"

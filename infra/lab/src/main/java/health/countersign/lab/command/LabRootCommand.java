@@ -18,8 +18,8 @@ import health.countersign.app.command.topics.TopicsCommand;
 import picocli.CommandLine.Command;
 
 /**
- * The root command of the lab: the product's commands, plus those that start, demonstrate and measure a consortium on
- * one machine.
+ * The root command of the evaluation build. It offers the product's commands, plus those that start, demonstrate and
+ * measure a consortium on one machine.
  */
 @Command(
         footer = {
@@ -32,7 +32,7 @@ import picocli.CommandLine.Command;
             "1:Negative result: verification failed, a request was refused, or an attack succeeded.",
             "2:Invalid usage.",
             "3:Failed to start, or cannot reach a service or the ledger.",
-            "4:Timed out waiting for a decision.",
+            "4:Timed out waiting for a change to be committed or rejected.",
             "70:Internal error."
         },
         subcommands = {

@@ -33,10 +33,8 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "load",
         description = {
-            "Measures how fast a consortium confirms changes that arrive at a steady rate.",
-            "The command uses the running consortium in --dir, or starts one in this JVM. It prints the"
-                    + " changes confirmed per second, the latency from each change's scheduled send time as"
-                    + " observed over HTTP and WebSocket, and the cost in CPU time and ledger storage."
+            "Measures how fast a consortium commits changes that arrive at a steady rate.",
+            "The command uses the running consortium in --dir, or starts one in this JVM. It prints the" + " changes confirmed per second, their latency, and the cost in CPU time and ledger storage." + " Latency is measured over HTTP and WebSocket, from each change's scheduled send time."
         },
         footer = {
             "  countersign load --rate 200 --changes 12000",
@@ -107,8 +105,7 @@ public final class LoadCommand extends ConsoleCommand {
     @Option(
             names = "--fhir",
             paramLabel = "CLIENTS",
-            description = "Instead of sending at a steady rate, create Observations through /fhir with this many"
-                    + " concurrent clients, and compare the throughput with plain changes.")
+            description = "Instead of sending at a steady rate, create Observations through /fhir with this many" + " concurrent clients. Compare their throughput with that of changes sent to /v1/cards.")
     private Optional<Integer> fhirClients = Optional.empty();
 
     @Option(
@@ -183,7 +180,8 @@ public final class LoadCommand extends ConsoleCommand {
     }
 
     /**
-     * Runs the same consortium twice on the same ledger node: first with one change per transaction, then with batches.
+     * Measures the consortium twice on one real BigchainDB node: first with one change per transaction, then with
+     * batches.
      */
     private int runOnRealLedger(Console console, LoadSettings settings, ConsortiumFiles files, Agreement founders)
             throws Exception {
@@ -217,7 +215,11 @@ public final class LoadCommand extends ConsoleCommand {
         return run;
     }
 
-    /** @param single the result of the run with one change per transaction, if there was one */
+    /**
+     * Runs the load test, prints the results and returns the exit code.
+     *
+     * @param single the result of an earlier run with one change per transaction, if there was one
+     */
     private int measure(Console console, LoadSettings settings, ConsortiumFiles files, Optional<LoadResult> single)
             throws Exception {
         try (DemoSession demoSession = new DemoSession(files)) {

@@ -21,7 +21,7 @@ final class RealLedger implements AutoCloseable {
         this.stop = stop;
     }
 
-    /** Starts the node. The first start builds its programs, which takes minutes. */
+    /** Starts the node. The first start builds BigchainDB and Tendermint, which takes minutes. */
     static RealLedger start(Path directory, Console console) {
         ShutdownHook stop =
                 ShutdownHook.of(() -> BigchainDbNetwork.find(directory).ifPresent(BigchainDbNetwork::stop));

@@ -39,7 +39,10 @@ final class SeparatePrograms implements AutoCloseable {
     private final ShutdownHook stop;
     private volatile boolean stopping;
 
-    /** Locks the directory, and kills any processes that a previously killed command left running there. */
+    /**
+     * Locks the consortium's directory, and kills any processes that an earlier command left running there when it was
+     * killed.
+     */
     SeparatePrograms(Console console, ConsortiumFiles files, ReplicaCounts replicaCounts) {
         Path logs = files.log().getParent();
         this.console = console;
@@ -67,7 +70,7 @@ final class SeparatePrograms implements AutoCloseable {
     void start(LocalCluster cluster, Agreement agreement, LocalPorts ports) throws IOException, TimeoutException {
         ProgramPorts programPorts = checkedPorts(ports, agreement);
         ConsortiumFolder folder = ClusterConsortium.prepare(
-                        cluster, files, agreement, programPorts, step -> console.note("made ready: " + step))
+                        cluster, files, agreement, programPorts, step -> console.note("prepared " + step))
                 .folder();
         start(folder, programPorts);
     }

@@ -1,8 +1,8 @@
 package health.countersign.lab.command;
 
 /**
- * Runs a cleanup action exactly once, either when the work is done or when the JVM shuts down. It stops child processes
- * that would otherwise outlive the JVM.
+ * Runs a cleanup action exactly once: when the caller requests it, or else when the JVM shuts down. Commands use it to
+ * stop child processes that would otherwise outlive the JVM.
  */
 final class ShutdownHook {
     private final Runnable action;

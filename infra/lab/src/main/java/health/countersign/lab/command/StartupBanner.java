@@ -62,7 +62,7 @@ final class StartupBanner {
                         ShellCommand.of("token", first, "--dir", files.directory()),
                         addresses.services().get(first)));
         lines.add("");
-        lines.add("Look at records in a browser:");
+        lines.add("View patient records in a browser:");
         lines.add("  " + page.apply(first));
         lines.add("");
         lines.add("Watch changes live, or look up a change that you sent:");

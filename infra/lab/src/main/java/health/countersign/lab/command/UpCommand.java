@@ -38,7 +38,7 @@ import picocli.CommandLine.ParentCommand;
                     + " separate process and stops when this command stops.",
             "All data is stored in one directory. To resume, start again with the same directory."
                     + " Press Ctrl-C to stop. Acknowledged changes survive a crash or a kill.",
-            "The first start also applies the first amendment, signed with the recovery keys in the directory."
+            "The first start also applies the first amendment (an update of the consortium's shared" + " configuration). It is signed with the members' recovery keys in the data directory."
         },
         footer = {
             "  countersign up",
@@ -62,9 +62,7 @@ public final class UpCommand extends ConsoleCommand {
     @Option(
             names = "--consortium",
             paramLabel = "FILE",
-            description = "Founders' agreement to use on the first start (a JSON file with id, founders,"
-                    + " sections, seal, partners, lanes and ledger). Default:"
-                    + " two hospitals, a clinic, a billing office and an insurer.")
+            description = "JSON file that defines the consortium on the first start, with the fields id," + " founders, sections, seal, partners, lanes and ledger. Default:" + " two hospitals, a clinic, a billing office and an insurer.")
     private Path agreement;
 
     @Option(
@@ -185,8 +183,9 @@ public final class UpCommand extends ConsoleCommand {
     }
 
     /**
-     * Returns the step that applies the first amendment. Call this before startup: an existing consortium is not
-     * amended, because its owners may want to roll back to an earlier release.
+     * Returns an action that applies the first amendment (an update of the consortium document) to a new consortium.
+     * Call this before startup creates the consortium's files. For an existing consortium the action does nothing,
+     * because its owners may want to roll back to an earlier release.
      */
     private static Runnable amendmentStep(Console console, ConsortiumFiles files) {
         if (Files.exists(files.consortium())) {
@@ -194,7 +193,7 @@ public final class UpCommand extends ConsoleCommand {
         }
         return () -> {
             FirstAmendment.apply(files);
-            console.note("applied the first amendment");
+            console.note("applied the first amendment (update of the consortium's configuration)");
         };
     }
 

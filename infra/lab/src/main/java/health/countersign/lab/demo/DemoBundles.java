@@ -16,7 +16,9 @@ import java.util.stream.Collectors;
 final class DemoBundles {
     private DemoBundles() {}
 
-    /** Reads the given file or folder, or the bundled patients if there is none. */
+    /**
+     * Reads the FHIR resources in the given file or folder. If no path is given, reads the built-in sample patients.
+     */
     static FhirRecords read(Optional<Path> input) {
         try {
             FhirRecords records = input.isPresent()

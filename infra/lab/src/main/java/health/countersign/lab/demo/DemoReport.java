@@ -13,14 +13,14 @@ import java.util.Optional;
 /**
  * The result of a demo, printable as a table.
  *
- * @param tally the outcomes of the entries
+ * @param tally the outcomes of the imported FHIR resources
  * @param load the throughput and latency of the changes
  * @param attacks the results of the attacks
  * @param flawedChange the invalid change that an attack left on the ledger, which verification must flag
- * @param before the ledger's verification report before the demo, which may contain flaws from the attacks of an
- *     earlier demo
+ * @param before the ledger's verification report before the demo, which may list violations from an earlier demo's
+ *     attacks
  * @param ledger the verification report of a fresh process after the demo
- * @param allowRefused whether entries may be refused or left out
+ * @param allowRefused whether the demo may succeed although resources were refused or not sent
  * @param faults any other problems
  */
 record DemoReport(
@@ -59,21 +59,21 @@ record DemoReport(
     }
 
     /**
-     * Returns whether no entry was lost unexpectedly, every attack was blocked, and the ledger has only the expected
-     * flaws.
+     * Returns whether the demo passed: no entry was lost unexpectedly, and every attack was blocked. The only new
+     * violations on the ledger must be those that an attack was expected to leave.
      */
     boolean isSuccessful() {
         return problems().isEmpty();
     }
 
-    /** Returns a sentence for each problem. */
+    /** Returns one sentence for each check of the demo that failed. */
     List<String> problems() {
         List<String> problems = new ArrayList<>(faults);
         if (!allowRefused) {
             problems.addAll(losses());
         }
         if (tally.unaccounted() > 0) {
-            problems.add("%,d entries are not accounted for".formatted(tally.unaccounted()));
+            problems.add("%,d entries were read but have no known outcome".formatted(tally.unaccounted()));
         }
         if (attacks.blockedCount() < attacks.results().size()) {
             problems.add(
@@ -87,19 +87,19 @@ record DemoReport(
                 .forEach(violation -> problems.add("violation on the ledger: " + violation.line()));
         if (flawedChange.isPresent()
                 && found.stream().noneMatch(violation -> violation.change().equals(flawedChange))) {
-            problems.add("verification did not detect the change that was committed without a quorum");
+            problems.add("ledger verification failed to detect the change that an attack committed without" + " enough approvals");
         }
         return problems;
     }
 
-    /** Describes the patient data that did not reach a card. */
+    /** Returns messages that count the imported entries that were refused or not sent. */
     private List<String> losses() {
         List<String> losses = new ArrayList<>();
         if (tally.refusedCount() > 0) {
             losses.add("%,d entries were refused".formatted(tally.refusedCount()));
         }
         if (tally.leftOutCount() > 0) {
-            losses.add("%,d entries were left out".formatted(tally.leftOutCount()));
+            losses.add("%,d entries were not sent, because they belong on no patient's card".formatted(tally.leftOutCount()));
         }
         return losses;
     }

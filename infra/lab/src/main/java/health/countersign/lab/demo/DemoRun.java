@@ -46,8 +46,8 @@ public final class DemoRun {
     /**
      * Sends the patients, runs the attacks, verifies the ledger and prints a report.
      *
-     * @param atMidpoint an action on the consortium that runs on another thread once half of the entries have an
-     *     outcome
+     * @param atMidpoint an action, such as killing a broker, that runs on another thread once half of the entries have
+     *     an outcome
      * @return whether the demo succeeded
      */
     public boolean run(RunningConsortium consortium, Runnable atMidpoint) throws Exception {
@@ -88,7 +88,10 @@ public final class DemoRun {
         }
     }
 
-    /** Lists the unreadable input, and the outcomes on which the organizations disagree with the import's results. */
+    /**
+     * Returns a message for each unreadable input, and for each change whose status at an organization's service
+     * differs from the import's result.
+     */
     private List<String> faults(RunningConsortium consortium, ConsortiumClients clients, ImportRun.Result submitted) {
         List<OrganizationId> organizations =
                 List.copyOf(consortium.addresses().services().keySet());

@@ -76,8 +76,9 @@ public final class DemoSession implements AutoCloseable {
     }
 
     /**
-     * Subscribes as each medical founder that has partners, because with partners no single member receives the events
-     * of all cards. Returns the consortium document in force.
+     * Subscribes to events as each founding medical organization that has partners (members that share the cards it
+     * creates). This is needed because no single member then receives the events of all cards. Returns the consortium
+     * document in force.
      */
     public ConsortiumDocument listenAsAuthors() {
         RoleAssignment founders = new RoleAssignment(clients.consortium().document());

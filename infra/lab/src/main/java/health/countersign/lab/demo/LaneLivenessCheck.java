@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Opens cards until every lane has committed one, to check that the system still works after the preceding steps. */
+/** Checks that every lane still works after the demo's attacks, by creating cards until each lane has committed one. */
 final class LaneLivenessCheck {
     private static final int ROUNDS = 20;
 
@@ -26,7 +26,7 @@ final class LaneLivenessCheck {
         this.roles = roles;
     }
 
-    /** Returns the lanes that committed nothing. */
+    /** Creates test cards, and returns the numbers of the lanes that committed none of them. */
     Future<List<Integer>> findDeadLanes() {
         int lanes = clients.consortium().document().lanes();
         return round(lanes, ROUNDS)

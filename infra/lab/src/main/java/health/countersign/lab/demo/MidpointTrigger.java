@@ -36,7 +36,7 @@ final class MidpointTrigger implements ProgressReporter {
         progress.remark(text);
     }
 
-    /** Waits for the action to finish, and rethrows its failure. */
+    /** Closes the wrapped reporter and waits for the midpoint action to finish. Throws if that action failed. */
     @Override
     public void close() {
         progress.close();

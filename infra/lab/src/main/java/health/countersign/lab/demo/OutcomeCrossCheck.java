@@ -21,8 +21,8 @@ final class OutcomeCrossCheck {
     }
 
     /**
-     * Returns the mismatches. Each change is looked up at one organization, and the lookups are spread over the
-     * organizations.
+     * Returns a message for each change whose status in the REST API differs from its import result. Each change is
+     * looked up at one organization, and the lookups are spread over the organizations.
      */
     Future<List<String>> differences(List<EntryResult> results) {
         ConcurrentLinkedQueue<EntryResult> waiting = new ConcurrentLinkedQueue<>(

@@ -1,6 +1,6 @@
 /**
- * The demo. It starts all components, submits complete patient records through the organizations that own their
- * entries, runs the attack scenarios, verifies the ledger in a new process, and reports all outcomes. Start reading at
- * {@code DemoRun}.
+ * The demo. It starts all components and submits complete patient records, each resource through the organization
+ * responsible for it. It then runs the attacks, verifies the ledger in a new process, and reports all outcomes. Start
+ * reading at {@code DemoRun}.
  */
 package health.countersign.lab.demo;

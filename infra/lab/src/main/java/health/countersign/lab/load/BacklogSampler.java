@@ -2,7 +2,7 @@ package health.countersign.lab.load;
 
 /** Samples the number of changes that were sent but not yet completed during a load run. */
 final class BacklogSampler {
-    /** The backlog may fluctuate by this many seconds' worth of changes without counting as growing. */
+    /** The tolerated growth of the backlog, in seconds of load at the send rate. */
     private static final double SLACK_SECONDS = 0.5;
 
     private final int total;
@@ -23,8 +23,8 @@ final class BacklogSampler {
     }
 
     /**
-     * Returns whether the backlog in the last third of the run was no larger than in the second third, within the
-     * slack.
+     * Returns whether the backlog stopped growing. The mean backlog in the last third of the run may exceed that of the
+     * second third by at most half a second of load.
      */
     boolean isSteady() {
         return mean(2) - mean(1) <= SLACK_SECONDS * rate;

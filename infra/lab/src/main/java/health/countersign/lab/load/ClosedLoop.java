@@ -26,7 +26,11 @@ final class ClosedLoop {
         this.context = vertx.getOrCreateContext();
     }
 
-    /** @param seconds the time from the first request to the last response */
+    /**
+     * The request count, duration and latencies of one run.
+     *
+     * @param seconds the time from the first request to the last response
+     */
     record RunResult(int requests, double seconds, LatencyHistogram latencies) {
         double rate() {
             return requests / seconds;

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Measures the throughput of FHIR clients in a closed loop, and compares it with plain changes of the same size. The
- * methods block.
+ * Measures the throughput of the FHIR API with clients that each wait for a response before they send again. It
+ * compares the result with changes of the same size sent to {@code /v1/cards}. The methods block.
  */
 public final class FhirLoad {
     private static final long SEED = 20_260_102;
@@ -59,7 +59,7 @@ public final class FhirLoad {
         for (int i = 0; i < settings.cards(); i++) {
             cards.add(loadClient.open(author()).await());
         }
-        console.note("opened %d cards".formatted(cards.size()));
+        console.note("created %d cards".formatted(cards.size()));
         IntSupplier chosen = settings.distribution().sampler(cards.size(), SEED);
         Supplier<Future<?>> change = () -> loadClient.sendUntilAccepted(cards.get(chosen.getAsInt()));
         Supplier<Future<?>> create = () -> create(cards.get(chosen.getAsInt()));

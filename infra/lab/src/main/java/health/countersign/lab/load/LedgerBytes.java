@@ -26,7 +26,7 @@ final class LedgerBytes {
         }
     }
 
-    /** Starts measuring at the current head of each lane. */
+    /** Starts measuring from the latest transaction of each lane. */
     static Future<LedgerBytes> start(Ledger ledger, List<String> lanes) {
         return Future.all(lanes.stream().map(ledger::head).toList())
                 .map(all -> new LedgerBytes(
@@ -41,7 +41,10 @@ final class LedgerBytes {
         return head.map(Transaction::id).orElse("");
     }
 
-    /** Returns the usage so far, by walking from each lane's head back to its head at the start. */
+    /**
+     * Returns the count and size of the transactions written since measuring started. It walks each lane backward from
+     * its latest transaction.
+     */
     Future<LedgerUsage> usage() {
         List<Future<LedgerUsage>> each = new ArrayList<>();
         for (int lane = 0; lane < lanes.size(); lane++) {

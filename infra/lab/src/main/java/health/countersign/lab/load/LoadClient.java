@@ -17,14 +17,17 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Opens cards and sends changes through the public endpoints, as partner systems do.
+ * Creates cards and sends changes through the public endpoints, as external systems do.
  *
  * @param bytes the size of each entry
  */
 record LoadClient(ConsortiumClients clients, int bytes) {
     private static final String REASON = "load";
 
-    /** Opens a card and adds its first clinical entry, so that no measured change has to start a section. */
+    /**
+     * Creates a card and adds its first clinical entry, so that no measured change pays the cost of the first write to
+     * a section.
+     */
     Future<Card> open(OrganizationId author) {
         String patient = UUID.randomUUID().toString();
         return clients.open(author, Change.of(REASON).entry(FhirSamples.patient(patient)))

@@ -4,7 +4,7 @@ import health.countersign.lab.attack.FhirSamples;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-/** Creates entries of a given size. */
+/** Creates FHIR Observations of a given size for load tests. */
 final class LoadEntries {
     private static final String NOTE = ",\"note\":[{\"text\":\"";
     private static final String END = "\"}]}";

@@ -60,7 +60,8 @@ public record LoadResult(
                         measured.backlog().finalMean()));
         cpuSeconds.forEach((process, seconds) -> lines.add(
                 "CPU %-16s %.1f s, %.2f s per 1,000 changes".formatted(process, seconds, 1_000 * seconds / confirmed)));
-        // If the consortium runs elsewhere, so does its broker, and this process's counters say nothing about it.
+        // Report these counters only if the consortium and its broker run in this process. Otherwise they do not
+        // reflect the load.
         if (activity.wakeUps() > 0 && activity.requests() > 0) {
             lines.addAll(inThisProcess(confirmed));
         }

@@ -33,6 +33,8 @@ public final class LoadRun {
     private List<Card> cards = List.of();
 
     /**
+     * Creates a load test against a running consortium.
+     *
      * @param document the consortium document in force
      * @param processes the ids of other processes whose CPU time is counted in addition to this one's
      */
@@ -50,22 +52,23 @@ public final class LoadRun {
         this.loadClient = new LoadClient(clients, settings.bytes());
     }
 
-    /** Opens the cards and sends the warm-up changes. */
+    /** Creates the cards and sends the warm-up changes. */
     public void warmUp() throws Exception {
         openCards();
-        console.note("opened %d cards".formatted(cards.size()));
+        console.note("created %d cards".formatted(cards.size()));
         send("warm-up", settings.warmUp(), settings.rate());
     }
 
-    /** Measures at the configured rate. */
+    /** Runs one measurement at the configured send rate. */
     public LoadResult measure() throws Exception {
         return measure(settings.rate());
     }
 
     /**
-     * Starts at the configured rate and raises it by 25% per run until it is no longer sustained.
+     * Finds the highest rate at which all changes are committed and the backlog does not grow. It starts at the
+     * configured rate and raises it by 25% per run.
      *
-     * @return the result of the highest sustained rate; empty if the first rate was not sustained
+     * @return the result at that rate; empty if even the first rate was too high
      */
     public Optional<LoadResult> findHighestRate() throws Exception {
         Optional<LoadResult> sustained = Optional.empty();

@@ -72,8 +72,8 @@ final class Measurements {
     }
 
     /**
-     * Returns the confirmation rate of the middle half of the changes. In a short burst, this excludes the start, when
-     * nothing has completed yet, and the end, when some lanes are idle.
+     * Returns the changes confirmed per second while the middle half of the changes completed. This excludes the start
+     * of a short burst, when nothing has completed yet, and its end, when some lanes are idle.
      */
     double middleRate() {
         return threeQuarters > quarter ? total / 2.0 / (threeQuarters - quarter) : confirmedRate();
@@ -90,9 +90,9 @@ final class Measurements {
             return "held";
         }
         if (!backlog.isSteady()) {
-            return "the queue is growing";
+            return "the backlog of pending changes is growing";
         }
-        return failed > 0 ? "%,d failed".formatted(failed) : "%,d refused".formatted(refused);
+        return failed > 0 ? "%,d changes failed".formatted(failed) : "%,d changes refused".formatted(refused);
     }
 
     LatencyHistogram accepted() {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 final class ProcessorTime {
     private final Map<ProcessHandle, Duration> baseline = new LinkedHashMap<>();
 
-    /** Starts measuring this process, and the given processes with their descendants. */
+    /** Starts measuring the CPU time of this process and of the processes with the given ids. */
     ProcessorTime(List<Long> others) {
         Stream.concat(Stream.of(ProcessHandle.current().pid()), others.stream())
                 .flatMap(pid -> ProcessHandle.of(pid).stream())

@@ -13,9 +13,8 @@ import javax.management.ObjectName;
 import org.apache.commons.io.function.Uncheck;
 
 /**
- * Counts costly events in this process after this instance was created: wake-ups of threads that are still alive,
- * requests to an embedded broker, and bytes written to the event log. Wake-ups are only available with Linux's {@code
- * /proc}.
+ * Counts costly events in this process since this instance was created: wake-ups of threads that are still alive,
+ * requests to an embedded broker, and bytes written to Kafka. Wake-ups are only available with Linux's {@code /proc}.
  */
 final class ResourceCounters {
     private static final Path THREADS = Path.of("/proc/self/task");
@@ -69,8 +68,8 @@ final class ResourceCounters {
     }
 
     /**
-     * Counts the bytes written to the event log. Changelog topics are excluded: they hold validator state, which no
-     * organization reads.
+     * Counts the bytes written to Countersign's Kafka topics. Changelog topics are excluded: they hold validator state,
+     * which no organization reads.
      */
     private static long countLogBytes() {
         return count(LOG_BYTES, type -> !type.getKeyProperty("topic").endsWith("-changelog"));

@@ -7,8 +7,8 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 
 /**
- * The cost of one change's signatures alone on this machine. Every party of the card signs once. Each organization
- * verifies the signatures of the others, and the validator and the notification service verify all of them.
+ * The CPU time that signing and verifying one change takes on this machine. Every party of the card signs once. Each
+ * organization verifies the signatures of the others. The validator and the notification service verify all signatures.
  *
  * @param milliseconds the CPU time
  */
@@ -17,7 +17,10 @@ record SignatureCost(double milliseconds) {
     private static final int SERVICES = 2;
     private static final double MILLION = 1e6;
 
-    /** Measures the cost, which takes a few tenths of a second. */
+    /**
+     * Times Ed25519 signing and verification, and returns the resulting CPU cost of one change. This takes a few tenths
+     * of a second.
+     */
     static SignatureCost measure(double parties, int organizations) {
         Ed25519 ed25519 = Ed25519.preferred();
         SigningKey key = ed25519.signingKey(Ed25519.newSeed());

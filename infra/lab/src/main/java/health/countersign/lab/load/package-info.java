@@ -1,5 +1,5 @@
 /**
- * Sends changes to a running consortium in an open loop, and measures their outcomes and latencies through HTTP and
- * WebSocket.
+ * Load tests. They send changes to a running consortium at a fixed rate, and measure outcomes and latencies through
+ * HTTP and WebSocket.
  */
 package health.countersign.lab.load;

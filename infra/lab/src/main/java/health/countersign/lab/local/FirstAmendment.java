@@ -32,8 +32,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Applies the first amendment to a running consortium. The consortium directory must hold the recovery keys of all
- * members.
+ * Signs and submits the first amendment (an update of the consortium document) to a running consortium. The consortium
+ * directory must hold every member's recovery key, which signs amendments.
  */
 public final class FirstAmendment {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -52,8 +52,8 @@ public final class FirstAmendment {
     }
 
     /**
-     * Submits the amendment unless it is already in force, then blocks until every service has seen it take effect on
-     * all lanes.
+     * Submits the first amendment (an update of the consortium document) unless it is already in force. Then blocks
+     * until every service has seen it take effect on all lanes.
      *
      * @throws CommandFailure if a key is missing, a service rejects a request, or the operation takes more than five
      *     minutes
@@ -104,7 +104,7 @@ public final class FirstAmendment {
         while (!isInForce(member)) {
             if (System.nanoTime() - startNanos > TIMEOUT.toNanos()) {
                 throw failure(
-                        "timed out waiting for %s to report that it is in force on all lanes".formatted(member), null);
+                        "timed out waiting for %s to report that the amendment is in force on all lanes".formatted(member), null);
             }
             vertx.timer(pause).await();
             pause = Math.min(pause + FIRST_PAUSE_MILLISECONDS, MAX_PAUSE_MILLISECONDS);
@@ -128,6 +128,6 @@ public final class FirstAmendment {
     }
 
     private static CommandFailure failure(String reason, Throwable cause) {
-        return CommandFailure.unreachable("could not apply the first amendment: " + reason, cause);
+        return CommandFailure.unreachable("could not apply the first amendment (update of the consortium's configuration): " + reason, cause);
     }
 }

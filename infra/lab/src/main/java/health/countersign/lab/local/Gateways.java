@@ -35,7 +35,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Runs gateways in this JVM for a consortium on this machine. The methods block, so do not call them on an event loop.
+ * Runs HL7 v2 and X12 gateways in this JVM for a consortium on this machine. The methods block, so do not call them on
+ * an event loop.
  */
 public final class Gateways implements AutoCloseable {
     private static final YAMLMapper YAML = new YAMLMapper();
@@ -88,7 +89,7 @@ public final class Gateways implements AutoCloseable {
                 Organization member = members.stream()
                         .filter(each -> each.id().value().equals(name))
                         .findFirst()
-                        .orElseThrow(() -> CommandFailure.usage(name + " is not a founding member of this consortium"));
+                        .orElseThrow(() -> CommandFailure.usage("cannot start a gateway for " + name + ": it is not a founding member of this consortium"));
                 running.put(member.id(), gateway(member, addresses));
                 started.add(vertx.deployVerticle(running.get(member.id())));
             }
@@ -131,8 +132,8 @@ public final class Gateways implements AutoCloseable {
     }
 
     /**
-     * Returns the default port, or 0 (any free port) if defaults are off or the port is in use, so that a busy port
-     * never prevents startup.
+     * Returns the default port if default ports are enabled and it is free. Otherwise returns 0 (any free port), so
+     * that a busy port never prevents startup.
      */
     private int port(int defaultPort) {
         return useDefaultPorts && LocalPorts.isFree(defaultPort) ? defaultPort : 0;

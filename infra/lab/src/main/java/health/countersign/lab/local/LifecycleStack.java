@@ -22,7 +22,11 @@ final class LifecycleStack {
     private final Deque<Component> running = new ArrayDeque<>();
     private final BiConsumer<String, Long> onStarted;
 
-    /** @param onStarted receives each component's name and startup time in milliseconds */
+    /**
+     * Creates an empty stack of components.
+     *
+     * @param onStarted receives each component's name and startup time in milliseconds
+     */
     LifecycleStack(BiConsumer<String, Long> onStarted) {
         this.onStarted = onStarted;
     }
@@ -61,7 +65,7 @@ final class LifecycleStack {
     private static <T> void complete(CompletableFuture<T> starting, Callable<T> start) {
         try {
             starting.complete(start.call());
-        } catch (Exception e) { // the caller receives it through the future
+        } catch (Exception e) { // the caller receives the exception through the future
             starting.completeExceptionally(e);
         }
     }
@@ -72,8 +76,8 @@ final class LifecycleStack {
             Component component = running.pop();
             try {
                 component.stop().call();
-            } catch (Exception e) { // components throw many kinds of exceptions, and the program is exiting
-                LOG.atWarn().addKeyValue("part", component.name()).setCause(e).log("failed to shut down cleanly");
+            } catch (Exception e) { // catch every kind of exception and only log it, because the program is exiting
+                LOG.atWarn().addKeyValue("part", component.name()).setCause(e).log("a component failed to shut down cleanly");
             }
         }
     }

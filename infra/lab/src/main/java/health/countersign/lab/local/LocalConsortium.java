@@ -55,7 +55,7 @@ public final class LocalConsortium implements AutoCloseable {
         try {
             local.startComponents(settings);
             return local;
-        } catch (Exception e) { // components throw many kinds of exceptions; the user gets one sentence
+        } catch (Exception e) { // catch every kind of exception, so that the user gets a one-sentence error
             local.close();
             Throwable cause = e instanceof ExecutionException wrapper ? wrapper.getCause() : e;
             throw cause instanceof CommandFailure failure

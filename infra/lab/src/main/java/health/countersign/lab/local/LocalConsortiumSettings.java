@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * Settings of a {@link LocalConsortium}.
  *
- * @param agreement the founders' agreement, used if no consortium exists yet
+ * @param agreement the members and policies of the consortium to create if none exists yet
  * @param ledger a ledger node that is already running; if empty, one is started in this JVM
  * @param validator overrides of the validator's default settings, as environment variables
  */

@@ -30,8 +30,8 @@ import java.util.Optional;
 
 /**
  * Identity provider for the web pages of a local consortium. It implements the authorization code flow with PKCE (RFC
- * 6749, RFC 7636) and asks for no password. Only a browser that opened the link printed at startup is signed in, until
- * it signs out.
+ * 6749, RFC 7636) and asks for no password. A browser signs in only by opening the link printed at startup, and stays
+ * signed in until it signs out.
  */
 public final class LocalIdentityProvider {
     private static final int TOKEN_TTL_SECONDS = 600;
@@ -50,7 +50,11 @@ public final class LocalIdentityProvider {
     private URI dashboard = URI.create("");
     private HttpServer server;
 
-    /** @param challenge the PKCE code challenge that the page must answer to obtain its token */
+    /**
+     * The sign-in that an authorization code stands for.
+     *
+     * @param challenge the PKCE code challenge that the web page must answer to obtain its token
+     */
     private record Grant(OrganizationId organization, String page, String challenge) {}
 
     private LocalIdentityProvider(Vertx vertx, LocalTokens tokens, Secret secret) {
@@ -83,7 +87,10 @@ public final class LocalIdentityProvider {
         return HttpApi.stop(server);
     }
 
-    /** Registers the addresses of the pages. Only these pages are issued an authorization code. */
+    /**
+     * Registers the addresses of the organizations' web pages and of the dashboard. Only these addresses are issued an
+     * authorization code.
+     */
     void registerPages(Map<OrganizationId, URI> addresses, URI dashboardAddress) {
         services = Map.copyOf(addresses);
         dashboard = dashboardAddress;
@@ -143,7 +150,7 @@ public final class LocalIdentityProvider {
                         || (isPage(page, dashboard, "/") && isSelected(context, each.getKey())))
                 .map(Map.Entry::getKey)
                 .findFirst()
-                .orElseThrow(() -> Problems.malformed("'redirect_uri' is not a page of this consortium."));
+                .orElseThrow(() -> Problems.malformed("'redirect_uri' must be the address of this consortium's dashboard or of one of" + " its record pages."));
         if (!"S256".equals(context.request().getParam("code_challenge_method"))) {
             throw Problems.malformed("'code_challenge_method' must be S256.");
         }
@@ -153,13 +160,16 @@ public final class LocalIdentityProvider {
         redirect(context, page + "?code=" + code + "&state=" + encode(parameter(context, "state")));
     }
 
-    /** Ends the browser's session (OpenID Connect RP-Initiated Logout 1.0). The printed link starts a new one. */
+    /**
+     * Ends the browser's session (OpenID Connect RP-Initiated Logout 1.0). The sign-in link printed at startup starts a
+     * new session.
+     */
     private void logout(RoutingContext context) {
         String page = parameter(context, "post_logout_redirect_uri");
         boolean isKnown = isPage(page, dashboard, "/")
                 || services.values().stream().anyMatch(service -> isPage(page, service, "/record/"));
         if (!isKnown) {
-            throw Problems.malformed("'post_logout_redirect_uri' is not a page of this consortium.");
+            throw Problems.malformed("'post_logout_redirect_uri' must be the address of this consortium's dashboard or of" + " one of its record pages.");
         }
         context.response().addCookie(persistentCookie(cookie, "").setMaxAge(0));
         redirect(context, page);
@@ -171,8 +181,8 @@ public final class LocalIdentityProvider {
     }
 
     /**
-     * Returns whether this organization's sign-in link was the last one opened. All organizations share the dashboard,
-     * so this decides whose view it shows.
+     * Returns whether the browser last used this organization's sign-in link. All organizations share the dashboard, so
+     * the last link decides whose data the dashboard shows.
      */
     private boolean isSelected(RoutingContext context, OrganizationId organization) {
         Cookie entered = context.request().getCookie(cookie + ORGANIZATION_SUFFIX);
@@ -227,13 +237,13 @@ public final class LocalIdentityProvider {
         return proof("refresh " + organization);
     }
 
-    /** Derives a purpose-specific value from the secret. Only this provider can compute it. */
+    /** Returns an unguessable value for the given purpose: a hash of this provider's secret and the purpose. */
     private String proof(String purpose) {
         return Digest.of((secret.reveal() + " " + purpose).getBytes(StandardCharsets.UTF_8))
                 .hex();
     }
 
-    /** Responds with 403 and a plain-text explanation, because a person reads it. */
+    /** Responds with 403 and a sign-in hint. The body is plain text, because a user reads it in the browser. */
     private static void refuse(RoutingContext context) {
         context.response()
                 .setStatusCode(403)

@@ -28,7 +28,7 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
     public static final int LEDGER = 9984;
 
     private static final int MAX_PORT = 65_535;
-    /** With more organizations than this, a management port would collide with Kafka's default port. */
+    /** The largest number of organizations for which no management port collides with Kafka's default port. */
     private static final int MAX_ORGANIZATIONS_BELOW_KAFKA = 11;
 
     public static LocalPorts free() {
@@ -54,7 +54,10 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
                         part -> 0);
     }
 
-    /** Returns the ports for programs that run as separate processes. Their additional ports are above the others. */
+    /**
+     * Returns the ports for programs that run as separate processes. The ports that only separate processes need, such
+     * as management ports, are numbered above the services' ports.
+     */
     public ProgramPorts programs(int organizations) {
         if (dashboard == 0) {
             return anyFree();
@@ -68,7 +71,10 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
                 above.sharedManagement());
     }
 
-    /** Returns ports that are currently free. Repeated lookups on the result return the same ports. */
+    /**
+     * Returns a port assignment that picks a free port for each program on first use. Later lookups for that program
+     * return the same port.
+     */
     public static ProgramPorts anyFree() {
         Map<String, Integer> taken = new ConcurrentHashMap<>();
         Function<String, Integer> port =

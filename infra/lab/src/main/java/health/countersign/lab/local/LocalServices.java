@@ -39,7 +39,7 @@ final class LocalServices {
     private final ConsortiumFiles files;
     private final InfrastructureEndpoints infrastructureEndpoints;
     private final ProgramPorts ports;
-    /** Shared, because all services read and write the same topics. */
+    /** The Kafka clients that all services in this JVM share, because they read and write the same topics. */
     private final EventLogs logs = EventLogs.shared();
 
     LocalServices(ConsortiumFiles files, InfrastructureEndpoints infrastructureEndpoints, ProgramPorts ports) {
@@ -72,7 +72,8 @@ final class LocalServices {
     }
 
     /**
-     * Returns a member's settings. Its read model is only as durable as the broker, which is faster than the default.
+     * Returns the settings of an organization's service. Its SQLite database survives a process crash but not a power
+     * failure. This matches the embedded broker, and is faster than the default.
      */
     MemberSettings memberSettings(OrganizationFolder organization) throws IOException {
         return settings(
@@ -86,15 +87,16 @@ final class LocalServices {
     ValidatorSettings validatorSettings(OrganizationFolder organization, Map<String, String> overrides)
             throws IOException {
         Map<String, String> environment = new HashMap<>(overrides);
-        environment.putIfAbsent("COUNTERSIGN_STREAMS_THREADS", "1"); // there are few lanes and few processors
+        // one thread is enough, because there are few lanes and few processors
+        environment.putIfAbsent("COUNTERSIGN_STREAMS_THREADS", "1");
         environment.put("COUNTERSIGN_STREAMS_DIRECTORY", files.validator().toString());
         return settings(ValidatorSettings.class, organization, ProgramKind.VALIDATOR, environment);
     }
 
     /**
-     * Returns the settings of the notification service, which serves the users of all organizations. Its cursor key is
-     * therefore stored outside the organizations' folders. So is the log of who was notified about which card, which is
-     * stored next to the consortium file.
+     * Returns the settings of the notification service. It serves all organizations, so its files are stored outside
+     * their folders. These files are the key that protects stream cursors, and the log of who was notified about which
+     * card. The log is stored next to the consortium file.
      */
     NotificationSettings notificationSettings(OrganizationFolder organization) throws IOException {
         Map<String, String> environment = Map.of(

@@ -6,7 +6,7 @@ import health.countersign.domain.Consortium;
 import health.countersign.platform.log.KafkaSettings;
 
 /**
- * A running consortium, wherever its programs are hosted.
+ * The connection details of a running consortium, whether it runs in this JVM or in separate processes.
  *
  * @param files the consortium's files on this machine
  * @param kafka Kafka settings with read and write access to all topics

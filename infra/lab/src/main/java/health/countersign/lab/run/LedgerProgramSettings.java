@@ -12,7 +12,7 @@ import java.nio.file.Path;
  *
  * @param directory the data directory; created if missing
  * @param port the port of the HTTP API; 0 reuses the previous port, or else picks a free one
- * @param eventsPort the port of the event stream; 0 works as for the API
+ * @param eventsPort the port of the event stream; 0 reuses the previous port, or else picks a free one
  */
 public record LedgerProgramSettings(
         ManagementSettings management,

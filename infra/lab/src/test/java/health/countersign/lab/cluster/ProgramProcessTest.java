@@ -13,7 +13,10 @@ class ProgramProcessTest {
     @TempDir
     Path logs;
 
-    /** Otherwise, a caller that is interrupted while restarting programs would leave orphaned processes. */
+    /**
+     * Checks that a stopped program cannot be restarted. Otherwise, a caller that is interrupted while restarting
+     * programs would leave orphaned processes.
+     */
     @Test
     void stoppedProgramCannotBeRestarted() {
         Program settings = new Program("broker", logs.resolve("missing.yaml"), 1);

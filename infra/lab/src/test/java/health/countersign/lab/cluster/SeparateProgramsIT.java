@@ -41,7 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests a consortium as hospitals deploy it: each program is a separate process, started from the folders that {@code
- * consortium init} creates. It also sends a patient record full of canaries and checks that none of them leaks.
+ * consortium init} creates. It also sends a patient record full of canaries (unique marker values) and checks that none
+ * of them leaks.
  */
 class SeparateProgramsIT {
     private static final OrganizationId AUTHOR = new OrganizationId("hospital-a");
@@ -75,8 +76,8 @@ class SeparateProgramsIT {
     }
 
     /**
-     * Commits changes, then submits one while the validator is killed and waits for its commit after the restart.
-     * Returns the restarted validator.
+     * Commits some changes, kills the validator and submits another change. Then restarts the validator, waits for that
+     * change to be committed, and returns the restarted validator.
      */
     private ProgramProcess changeAndKill(ProgramProcess broker, ProgramProcess ledger) throws Exception {
         try (ConsortiumProcesses programs = startPrograms(broker, ledger);
@@ -123,8 +124,8 @@ class SeparateProgramsIT {
     }
 
     /**
-     * Returns the local agreement with restricted readers. Only the identity section is readable by all, so each other
-     * section has a member that may not read it.
+     * Returns the default consortium definition with fewer readers per section. Only the identity section is readable
+     * by all, so each other section has a member that may not read it.
      */
     private static Agreement restrictedAgreement() {
         Agreement defaults = Agreement.localExample();

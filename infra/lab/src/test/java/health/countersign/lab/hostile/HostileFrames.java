@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 final class HostileFrames {
     private static final int TIMEOUT_SECONDS = 120;
     private static final int FRAGMENTS = 2_000;
-    /** See RFC 6455, section 7.4.1. */
+    /** The WebSocket close code for a connection that ended without a close frame. See RFC 6455, section 7.4.1. */
     private static final int ABNORMAL_CLOSURE = 1006;
 
     private static final List<String> INVALID_MESSAGES = List.of(

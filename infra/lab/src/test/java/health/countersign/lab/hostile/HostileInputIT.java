@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Sends a corpus of malformed input to every endpoint of a running consortium. Each input must be rejected clearly or
- * set aside, memory use must stay bounded, and a valid change must still commit on every lane afterward.
+ * Sends a corpus of malformed input to every endpoint of a running consortium. Each input must be rejected with a clear
+ * error or skipped. Memory use must stay bounded, and a valid change must still commit on every lane afterward.
  */
 @LongRunning
 class HostileInputIT {
@@ -173,13 +173,13 @@ class HostileInputIT {
         return openAsync().await();
     }
 
-    /** Opens a card. The future completes when the card is committed. */
+    /** Creates a card. The future completes when the card is committed. */
     private static Future<AcceptedChange> openAsync() {
         return ConsortiumFixtures.open(
                 demoSession.clients(), HOSPITAL, UUID.randomUUID().toString());
     }
 
-    /** Opens cards, several at a time, until every lane has a new one. */
+    /** Creates cards, several at a time, until every lane has a new one. */
     private static void changeEveryLane() {
         int lanes = demoSession.clients().consortium().document().lanes();
         Set<Integer> changed = new HashSet<>();

@@ -63,8 +63,8 @@ final class HostileRecords {
     }
 
     /**
-     * Replays each record of the change-processing topics: to its own partition, to every other lane, and to each of
-     * the other topics.
+     * Resends every Kafka record of the topics that carry changes and batches: to its own partition, to every other
+     * partition, and to each of the other topics.
      */
     void replayAll() {
         List<ConsumerRecord<byte[], byte[]>> existing = LogContents.records(

@@ -7,7 +7,7 @@ import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.WebClient;
 
 /**
- * One cell of the access matrix: a request by one caller to one endpoint.
+ * One access control test case: a request by one caller to one endpoint.
  *
  * @param status the expected HTTP status
  */

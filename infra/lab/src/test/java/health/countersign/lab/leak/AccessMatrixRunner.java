@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs access matrix cases, and checks each response against the expected status and the data that its caller may read.
+ * Sends the request of each access control test case. It checks that the response has the expected status and contains
+ * only data that the caller may read.
  */
 public final class AccessMatrixRunner implements AutoCloseable {
     private static final int CONCURRENCY = 64;
@@ -69,8 +70,8 @@ public final class AccessMatrixRunner implements AutoCloseable {
     }
 
     /**
-     * Removes the request path from a response. A problem response echoes the path, which contains the value that the
-     * caller asked for.
+     * Removes the request path from a response before it is scanned for leaks. An error response echoes the path, which
+     * contains the value that the caller asked for.
      */
     private static byte[] withoutPath(Buffer response, AccessMatrixCase matrixCase) {
         return response.toString(ISO_8859_1)

@@ -28,7 +28,10 @@ import java.util.zip.GZIPInputStream;
  * unchanged, and monetary amounts, which must add up.
  */
 public final class CanaryBundle {
-    /** Structural fields. Without them the resources would not be valid FHIR, and they hold no personal data. */
+    /**
+     * The names of the fields that keep their original values. The resources would not be valid FHIR otherwise, and
+     * these fields hold no personal data.
+     */
     private static final Set<String> STRUCTURAL_FIELDS =
             Set.of("resourceType", "system", "url", "profile", "status", "currency", "contentType");
 
@@ -69,8 +72,8 @@ public final class CanaryBundle {
     }
 
     /**
-     * Returns the canaries that occur only in entries of this section. Ids, codes and timestamps are excluded, because
-     * several sections share them.
+     * Returns the canaries (unique marker values) that occur only in entries of this section. Ids, codes and timestamps
+     * are excluded, because several sections share them.
      */
     public List<String> texts(Section section) {
         return List.copyOf(texts.getOrDefault(section, List.of()));
@@ -86,8 +89,8 @@ public final class CanaryBundle {
     }
 
     /**
-     * Returns the paths of the fields that hold no canary and could therefore leak undetected, such as {@code
-     * name.given}.
+     * Returns the paths of the fields, such as {@code name.given}, that hold no canary (unique marker value) and could
+     * therefore leak undetected.
      */
     public List<String> uncovered(JsonObject resource) {
         List<String> paths = new ArrayList<>();
@@ -117,7 +120,8 @@ public final class CanaryBundle {
                     || canaries.contains(plain)
                     || WORD.matcher(plain).find();
         }
-        // Integers and booleans only count and order entries. Measurements have fractions.
+        // Integers and booleans need no marker value, because they only count and order entries. Measurements are
+        // decimals, and do need one.
         return !(value instanceof Double) || canaries.contains(value.toString());
     }
 
@@ -195,7 +199,10 @@ public final class CanaryBundle {
                 : shared("id " + text, CanaryBundle::word);
     }
 
-    /** Gives a timestamp a unique fraction within the same second, which preserves the chronological order. */
+    /**
+     * Makes a timestamp unique by giving it its own fraction of a second. The second is unchanged, which preserves the
+     * chronological order.
+     */
     private String timestamp(String text, String second, String zone) {
         String timestamp = shared("moment " + text, number -> second + ".%06d".formatted(number) + zone);
         canaries.add(OffsetDateTime.parse(timestamp).toInstant().toString());

@@ -16,7 +16,10 @@ import io.vertx.core.json.JsonObject;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** Creates cards with a canary in every field of each submission, including the reason. */
+/**
+ * Creates cards with a canary (a unique marker value) in every field of each submitted change, including the change's
+ * reason.
+ */
 public final class CanaryCards {
     private static final long TIMEOUT_SECONDS = 240;
 
@@ -31,8 +34,8 @@ public final class CanaryCards {
     }
 
     /**
-     * Opens a card for the given parties, and adds an Observation and a Consent. Every party may learn their ids
-     * through citations.
+     * Creates a card for the given parties, and adds an Observation and a Consent. The ids of these two are not secret
+     * from any party, because a party may request proof that an entry exists.
      */
     public String open(Parties parties) throws Exception {
         String patient = canaries.create(Section.IDENTITY, parties);
@@ -79,7 +82,10 @@ public final class CanaryCards {
                 .card();
     }
 
-    /** Proposes a change that reviewers refuse. It has an invented fact, and field names chosen by the sender. */
+    /**
+     * Proposes a change that reviewers refuse. The change declares an invented business event, and has field names
+     * chosen by the sender.
+     */
     public void proposeInvalid(String card) throws Exception {
         JsonObject external =
                 new JsonObject().put("reference", "https://elsewhere.example/fhir/Patient/" + canaries.create());

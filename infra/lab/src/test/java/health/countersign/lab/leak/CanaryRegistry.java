@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The canaries of a test run, and the organizations that may read each one: the parties of its card that the consortium
- * document lists as readers of its section.
+ * Tracks the canaries (unique marker values) of a test run, and who may read each one. An organization may read a
+ * canary if it is a party of the canary's card and a reader of its section.
  */
 public final class CanaryRegistry {
     private final ConsortiumDocument document;
@@ -33,14 +33,20 @@ public final class CanaryRegistry {
         return text;
     }
 
-    /** Creates a canary that belongs to no section and must not spread beyond the service that receives it. */
+    /**
+     * Creates a canary (a unique marker value) that belongs to no section. It must not spread beyond the service that
+     * receives it.
+     */
     public String create() {
         String text = "Kanarie%05dqzj".formatted(++counter);
         all.add(text);
         return text;
     }
 
-    /** Registers the canaries of a bundle whose card has all members as parties. */
+    /**
+     * Registers the canaries (unique marker values) of a Bundle. All members are assumed to be parties of the Bundle's
+     * card.
+     */
     public void add(CanaryBundle bundle) {
         for (Section section : Section.values()) {
             bundle.texts(section).forEach(text -> secrets.add(new Secret(text, section, Parties.ALL)));
@@ -48,7 +54,10 @@ public final class CanaryRegistry {
         add(bundle.canaries());
     }
 
-    /** Registers strings that must not appear in shared data, regardless of who may read them. */
+    /**
+     * Registers strings that must not appear in Kafka, on the ledger or in other shared data, regardless of who may
+     * read them.
+     */
     public void add(Collection<String> texts) {
         all.addAll(texts);
     }
@@ -72,8 +81,8 @@ public final class CanaryRegistry {
     }
 
     /**
-     * Returns whether an organization may be shown leaves of a section of a card. This applies to the section's readers
-     * and to parties that write claims.
+     * Returns whether an organization may request a citation (selected fields with their proofs) from a section of a
+     * card. The section's readers may, and so may parties that write claims.
      */
     public boolean mayCite(OrganizationId requester, Section section, Parties parties) {
         return reads(requester, section, parties)

@@ -25,8 +25,9 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * Searches bytes for canary strings. It detects UTF-8, UTF-16, hexadecimal, Base64 at each of its three alignments, and
- * double Base64, which is how unencrypted content would appear. It also searches inside gzip and zlib streams.
+ * Searches bytes for canaries (unique marker strings), to detect content that leaked unencrypted. It finds them in
+ * UTF-8, UTF-16, hexadecimal, Base64 at each of its three alignments, and double Base64. It also searches inside gzip
+ * and zlib streams.
  */
 public final class CanaryScanner {
     private static final int PREFIX_BYTES = Long.BYTES;
@@ -36,7 +37,11 @@ public final class CanaryScanner {
 
     private final Map<Long, Set<Pattern>> patterns = new HashMap<>();
 
-    /** @param canaries strings of at least {@value #PREFIX_BYTES} bytes */
+    /**
+     * Creates a scanner for the given marker strings.
+     *
+     * @param canaries strings of at least {@value #PREFIX_BYTES} bytes
+     */
     public CanaryScanner(Collection<String> canaries) {
         for (String canary : canaries) {
             add(canary, canary.getBytes(StandardCharsets.UTF_16LE));
@@ -89,7 +94,10 @@ public final class CanaryScanner {
         return findUncompressed(bytes).or(() -> findCompressed(bytes));
     }
 
-    /** Searches at every offset where a gzip or zlib stream could start. A false start fails immediately. */
+    /**
+     * Decompresses and searches the data at every offset that looks like the start of a gzip or zlib stream. At a wrong
+     * offset, decompression fails immediately.
+     */
     private Optional<String> findCompressed(byte[] bytes) {
         for (int offset = 0; offset + 2 < bytes.length; offset++) {
             boolean gzip = bytes[offset] == 0x1f

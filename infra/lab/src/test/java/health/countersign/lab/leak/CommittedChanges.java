@@ -47,7 +47,10 @@ public final class CommittedChanges {
         return clients.members().of(reader).get(path).await().json();
     }
 
-    /** Adds a change if its entries are listed, which they are only for readers of its section. */
+    /**
+     * Records a change from a history response if the response lists its entries. Only readers of the change's section
+     * get that list.
+     */
     private void add(JsonObject change, Parties parties) {
         JsonArray entries = change.getJsonArray("entries");
         if (!entries.isEmpty()) {

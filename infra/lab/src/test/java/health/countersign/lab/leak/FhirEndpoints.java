@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** The FHIR rows of {@link RouteMatrix}. FHIR clients belong to an organization and see the data that it may read. */
+/**
+ * The test requests and expected statuses for the FHIR routes in {@link RouteMatrix}. A FHIR client belongs to an
+ * organization and sees the data that this organization may read.
+ */
 final class FhirEndpoints {
     private static final List<String> TYPES = List.of(
             "Patient",
@@ -31,11 +34,11 @@ final class FhirEndpoints {
     private FhirEndpoints() {}
 
     /**
-     * Returns the requests for each route.
+     * Returns, for each FHIR route, an action that adds its test requests.
      *
-     * @param all adds a request for which every caller gets the status
-     * @param own adds a request for which only the organization's own users get the status
-     * @param reads the sections that the organization reads
+     * @param all adds a request for which every caller gets the expected status
+     * @param own adds a request for which only the organization's own users get the expected status
+     * @param reads tests whether the organization may read a section
      */
     static Map<String, Runnable> rows(EndpointRequests all, EndpointRequests own, Predicate<Section> reads) {
         Map<String, Runnable> rows = new LinkedHashMap<>();

@@ -13,14 +13,21 @@ import java.net.URI;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Invalid requests with a canary in every part that the sender controls. Rejected input must not leak either. */
+/**
+ * Sends invalid requests with a canary (a unique marker value) in every part that the sender controls. This tests that
+ * even rejected input does not leak.
+ */
 public final class InvalidRequests {
     private static final String RESOURCE = "{\"reason\":\"%s\",\"entries\":[{\"resource\":%s}]}";
 
     private final CanaryRegistry canaries;
     private final String token;
 
-    /** @param token a token of the organization whose service receives the requests */
+    /**
+     * Creates a sender of invalid requests.
+     *
+     * @param token an access token of the organization whose service receives the requests
+     */
     public InvalidRequests(CanaryRegistry canaries, String token) {
         this.canaries = canaries;
         this.token = token;

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Checks a multi-process consortium for data leaks. It submits canaries, searches all responses and streams for them,
- * and finally searches all stored files.
+ * Checks a multi-process consortium for data leaks. It submits canaries (unique marker values), then searches all
+ * responses, streams and stored files for them.
  */
 public final class LeakCheck {
     private static final OrganizationId AUTHOR = new OrganizationId("hospital-a");
@@ -49,7 +49,9 @@ public final class LeakCheck {
         canaries.add(List.of(REASON));
     }
 
-    /** Imports a patient, opens two cards (one with restricted parties), and sends invalid requests to each service. */
+    /**
+     * Imports a patient, creates two cards (one with restricted parties), and sends invalid requests to each service.
+     */
     public void send(ConsortiumClients clients) throws Exception {
         assertThat(PatientLoad.importBundle(clients, bundle.json())).isEmpty();
         CanaryCards cards = new CanaryCards(clients, canaries, AUTHOR);
@@ -64,7 +66,7 @@ public final class LeakCheck {
                         .sendAll(clients.vertx(), address, card));
     }
 
-    /** Checks all responses, streams and metrics, as well as the topics and the ledger. */
+    /** Searches for leaked data in all responses, streams and metrics, in the Kafka topics and on the ledger. */
     public void checkResponses(ConsortiumClients clients, ConsortiumProcesses programs) throws Exception {
         eventually(() -> new ReadRights(document, bundle).assertResponses(clients));
         CommittedChanges committedChanges = CommittedChanges.of(clients);
@@ -109,7 +111,10 @@ public final class LeakCheck {
                 .orElseThrow(() -> new AssertionError(program + " does not say what it tells its operator"));
     }
 
-    /** Checks all files: those of each organization, the logs, and the broker's and the ledger's data. */
+    /**
+     * Searches for leaked data in all files: those of each organization, the logs, and the broker's and the ledger's
+     * data.
+     */
     public void checkFiles() throws IOException {
         new ReadRights(document, bundle).assertFiles(files);
         for (Organization organization : document.organizations()) {

@@ -14,8 +14,8 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
- * The access matrix of the endpoints that belong to no section: the notification service and each program's management
- * endpoints.
+ * Checks the expected HTTP status for each caller on the endpoints that serve no card content: the notification service
+ * and each program's management endpoints.
  */
 public final class OpenEndpoints {
     private static final Set<String> MANAGEMENT_ROUTES =
@@ -46,7 +46,7 @@ public final class OpenEndpoints {
             "filters.js",
             "elements.js");
 
-    /** The expected statuses for a member that has no subscription and sends no body. */
+    /** The expected HTTP status of each subscription route, for a member that has no subscription and sends no body. */
     private static final Map<String, Integer> SUBSCRIPTIONS = Map.of(
             "GET /v1/subscriptions", 200,
             "POST /v1/subscriptions", 400,

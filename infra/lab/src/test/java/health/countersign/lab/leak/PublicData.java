@@ -17,7 +17,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 public final class PublicData {
     private PublicData() {}
 
-    /** Returns the topics that have a record with a canary. */
+    /** Returns the names of the Kafka topics in which a record contains a canary (a unique marker value). */
     public static Set<String> inTopics(CanaryScanner scanner, String kafka) {
         var records = LogContents.records(Map.of("bootstrap.servers", kafka), topic -> true);
         assertThat(records).isNotEmpty();
@@ -33,7 +33,7 @@ public final class PublicData {
         return Stream.concat(Stream.of(record.key(), record.value()), headers);
     }
 
-    /** Returns the ids of the transactions that contain a canary. */
+    /** Returns the ids of the ledger transactions that contain a canary (a unique marker value). */
     public static Set<String> onLedger(CanaryScanner scanner, Ledger ledger) {
         Set<String> found = new HashSet<>();
         Optional<Ledger.Block> block = ledger.block(1).await();

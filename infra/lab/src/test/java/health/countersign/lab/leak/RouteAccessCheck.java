@@ -40,7 +40,7 @@ public final class RouteAccessCheck {
     /**
      * Prepares the check of one organization's services.
      *
-     * @param own a medical organization that has a gateway at the given address
+     * @param own the medical organization under test, which has a gateway at the given address
      * @param peer another medical organization
      */
     public RouteAccessCheck(ConsortiumFiles files, OrganizationId own, OrganizationId peer, URI gateway)
@@ -55,7 +55,10 @@ public final class RouteAccessCheck {
                 Service.GATEWAY, gateway);
     }
 
-    /** Asserts that each route admits the tokens of its row, and responds to all others with 401 or 403. */
+    /**
+     * Asserts that each route accepts the kinds of tokens that {@code route-access.txt} lists for it, and responds to
+     * all others with 401 or 403.
+     */
     public void run() throws IOException, InterruptedException {
         registerPatient();
         SoftAssertions cells = new SoftAssertions();

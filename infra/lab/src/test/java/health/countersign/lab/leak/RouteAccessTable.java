@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads {@code route-access.txt}, the matrix of token and route for all services. */
+/** Reads {@code route-access.txt}, which lists the kinds of tokens that each route of each service accepts. */
 final class RouteAccessTable {
 
     /** A service with an HTTP API. */
@@ -19,7 +19,7 @@ final class RouteAccessTable {
         GATEWAY
     }
 
-    /** A column of the matrix. The file describes each. */
+    /** The kinds of access tokens that a route can accept. {@code route-access.txt} describes each kind. */
     enum Token {
         ANYBODY,
         UNSCOPED,
@@ -31,7 +31,7 @@ final class RouteAccessTable {
         PEER
     }
 
-    /** A route and the tokens that the file lists for it. */
+    /** A route, and the kinds of tokens that {@code route-access.txt} lists as accepted for it. */
     record Row(Service service, String method, String path, Set<Token> listed) {
         String route() {
             return method + " " + path;

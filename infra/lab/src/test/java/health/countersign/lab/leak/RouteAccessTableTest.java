@@ -58,7 +58,8 @@ class RouteAccessTableTest {
     @Test
     void organizationHasOneRowForEachRouteOfItsOpenApiDocumentAndItsFhirApi(Vertx vertx) throws Exception {
         Set<String> routes = new TreeSet<>(ApiRoutes.documented(MemberApi.document()));
-        // An operation is mounted twice, because some clients escape the dollar sign.
+        // Merge the two routes of each FHIR operation. It is mounted with both $ and %24, because some clients escape
+        // the dollar sign.
         ApiRoutes.mounted(fhirRouter(vertx)).forEach(route -> routes.add(route.replace("%24", "$")));
 
         assertThat(routes(Service.ORGANIZATION)).containsExactlyInAnyOrderElementsOf(routes);
@@ -121,7 +122,10 @@ class RouteAccessTableTest {
         }
     }
 
-    /** Mounting only registers handlers, so the API needs no collaborators. */
+    /**
+     * Returns a router with all FHIR routes. The API's dependencies can be null, because mounting only registers
+     * handlers.
+     */
     private Router fhirRouter(Vertx vertx) throws Exception {
         OrganizationId id = new OrganizationId("hospital-a");
         ConsortiumFounding founding = new ConsortiumFounding(directory, Ed25519.preferred());

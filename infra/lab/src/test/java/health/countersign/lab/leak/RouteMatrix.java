@@ -28,7 +28,7 @@ public final class RouteMatrix {
     private static final String CONTENT = "content";
     private static final String LEAVES = "type,id,code,period,encounter,patient";
 
-    /** The API documentation, which contains no personal data. */
+    /** The paths of the API documentation, which is public and contains no personal data. */
     static final List<String> OPEN = List.of(
             "/openapi.json",
             "/docs",
@@ -37,7 +37,7 @@ public final class RouteMatrix {
             "/docs/swagger-ui.css",
             "/docs/swagger-ui-bundle.js");
 
-    /** The records page, which serves no personal data without a token. */
+    /** The paths of the patient record web page, which serves no personal data without a token. */
     private static final List<String> PAGE =
             List.of("/", "/record", "/record/", "/record/settings.json", "/record/:file");
 
@@ -137,7 +137,10 @@ public final class RouteMatrix {
         expectOnCards("/emergency", HttpMethod.POST, parties -> emergencyStatus());
     }
 
-    /** Only an organization that reads the medical section gets as far as the check of the empty body. */
+    /**
+     * Returns the expected status of an emergency access request with an empty body: 400 if the organization may read
+     * the medical section, otherwise 403.
+     */
     private int emergencyStatus() {
         return canaries.reads(service, Section.MEDICAL, Parties.ALL) ? 400 : 403;
     }
@@ -151,7 +154,7 @@ public final class RouteMatrix {
         rows.put("GET /v1/trace/:anything", this::traces);
     }
 
-    /** Asserts that every route has a row, then runs all cases. */
+    /** Asserts that the matrix has expected responses for every route of the service, then runs all test cases. */
     public void check(RouteTable table, AccessMatrixRunner matrixRunner) {
         assertThat(new HashSet<>(table.routes()))
                 .as("routes of %s: what is new here needs its row above", service)
@@ -195,8 +198,8 @@ public final class RouteMatrix {
     }
 
     /**
-     * Adds the cases for the anonymized access log. Services of other parties may call it; within an organization, only
-     * patients do.
+     * Adds the test cases for the anonymized log of who read a card. The services of other parties may fetch this log.
+     * Among the organization's own users, only patients may.
      */
     private void anonymizedReads() {
         cardsByParties().forEach((parties, card) -> {
@@ -222,8 +225,9 @@ public final class RouteMatrix {
     }
 
     /**
-     * Adds the cases for tracing. A non-party gets an empty list, as for an unknown id. Unsuccessful lookups are
-     * written to the access audit log, so no case uses an id that must not appear in this organization's files.
+     * Adds the test cases for {@code /v1/trace}, which looks up changes by id. A non-party gets an empty list, as for
+     * an unknown id. No case uses an id that is secret from this organization, because failed lookups are written to
+     * its access audit log.
      */
     private void traces() {
         for (Change change : committedChanges.samples()) {
@@ -242,8 +246,8 @@ public final class RouteMatrix {
     }
 
     /**
-     * Adds the cases for citing a change, which users of other organizations may also do. Content that this service
-     * does not hold yields 404.
+     * Adds the test cases for fetching a citation (selected fields with their proofs) by change id. Users of other
+     * organizations may also fetch one. If this service does not have the content, it responds with 404.
      */
     private void changeCitations() {
         for (Change change : committedChanges.samples()) {
@@ -253,8 +257,8 @@ public final class RouteMatrix {
     }
 
     /**
-     * Adds the cases for citing by reference. Content that this service does not hold cannot be confirmed and yields
-     * 409.
+     * Adds the test cases for fetching a citation (selected fields with their proofs) by FHIR reference. If this
+     * service does not have the content, it cannot confirm the reference and responds with 409.
      */
     private void referenceCitations() {
         for (Change change : committedChanges.samples()) {
@@ -267,8 +271,8 @@ public final class RouteMatrix {
     }
 
     /**
-     * Adds the cases for listing visits, which requires the right to cite the medical section. A service that does not
-     * read that section responds only to its own users.
+     * Adds the test cases for listing visits. The caller must be allowed to request citations (selected fields with
+     * their proofs) from the medical section. A service that may not read that section responds only to its own users.
      */
     private void visits() {
         cardsByParties().forEach((parties, card) -> {

@@ -43,7 +43,10 @@ public final class StreamCapture implements AutoCloseable {
         this.client = vertx.createHttpClient();
     }
 
-    /** Subscribes to everything, and also with a filter that explicitly names data that the caller may not read. */
+    /**
+     * Opens both event streams for a caller. It subscribes to all events, and also with a filter that explicitly names
+     * data that the caller may not read.
+     */
     public static StreamCapture open(Vertx vertx, URI notification, TestCaller caller, JsonObject filter) {
         StreamCapture streamCapture = new StreamCapture(vertx, caller);
         streamCapture.socket(notification, filter).await();

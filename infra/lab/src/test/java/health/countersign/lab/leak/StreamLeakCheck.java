@@ -71,8 +71,8 @@ final class StreamLeakCheck {
     }
 
     /**
-     * Returns whether an organization should be notified: it is a party that wrote the change, may read it, or is asked
-     * to approve it.
+     * Returns whether an organization should be notified of a change. It must be a party of the card. It must also be
+     * the change's author, a reader of its section, or one of its reviewers.
      */
     private boolean isNotified(OrganizationId listener, Change change) {
         ConsortiumDocument document = clients.consortium().document();

@@ -49,7 +49,7 @@ class LocalIdentityProviderIT {
     private static final OrganizationId CLINIC = new OrganizationId("clinic");
     private static final URI DASHBOARD = URI.create("http://127.0.0.1:8080");
     private static final String CHALLENGE = "&state=s&code_challenge_method=S256&code_challenge=";
-    /** The example of RFC 7636, appendix B. */
+    /** The example PKCE code verifier from RFC 7636, appendix B. */
     private static final String VERIFIER = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk";
 
     private static final String VERIFIER_CHALLENGE = "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM";

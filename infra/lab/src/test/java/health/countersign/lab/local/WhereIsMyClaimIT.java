@@ -64,7 +64,8 @@ class WhereIsMyClaimIT {
         colleague.navigate(page.url());
         assertThat(colleague.locator("#detail .facts")).containsText(change);
 
-        // Use the time from the stream: a service that had to resend the change reports a later time.
+        // Read the submission time after a search by change id, which shows the event stream's time. A service that had
+        // to resend the change reports a later time.
         find(page, change);
         assertThat(page.locator("#found-text")).hasText(change + ": 1 change");
         assertThat(page.locator("#detail details").first()).containsText("signature");
@@ -85,7 +86,7 @@ class WhereIsMyClaimIT {
         Locator waiting = page.locator("#waiting");
         assertThat(waiting).containsText("No change that Hospital A knows of waits");
 
-        // Stub the status, because all local members are available and there are no certificates.
+        // Stub the status response to get pending changes and expiring certificates. The local consortium has neither.
         page.route("**/v1/consortium/status", route -> {
             APIResponse real = route.fetch();
             JsonObject status = new JsonObject(real.text()).mergeIn(new JsonObject("""
@@ -109,7 +110,7 @@ class WhereIsMyClaimIT {
         page.keyboard().press("Enter");
     }
 
-    /** Opens a card for a patient with the given identifier and returns the change id. */
+    /** Creates a card for a patient with the given identifier and returns the change id. */
     private static String submit(String identifier) throws Exception {
         JsonObject change = json("""
                 {reason: 'registered', entries: [{resource: {resourceType: 'Patient', id: '4711',

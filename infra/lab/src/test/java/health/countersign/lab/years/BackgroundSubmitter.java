@@ -33,7 +33,11 @@ final class BackgroundSubmitter implements AutoCloseable {
     private final ScheduledFuture<?> task;
     private int count;
 
-    /** @param shared a card that other submitters also write to */
+    /**
+     * Creates the submitter and starts sending changes.
+     *
+     * @param shared a card that other submitters also write to
+     */
     BackgroundSubmitter(MemberApiDriver driver, Card shared) {
         this.driver = driver;
         cards.add(shared);

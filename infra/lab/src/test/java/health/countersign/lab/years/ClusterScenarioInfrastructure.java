@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Scenario infrastructure with three brokers that enforce client certificates and ACLs, and four BigchainDB validators.
+ * Infrastructure for scenario tests, with four BigchainDB nodes and three Kafka brokers that enforce client
+ * certificates and ACLs.
  */
 final class ClusterScenarioInfrastructure implements ScenarioInfrastructure {
     private final Path directory;

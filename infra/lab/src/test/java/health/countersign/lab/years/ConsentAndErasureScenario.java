@@ -19,14 +19,18 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * Scenario for a patient of the hospice and the lab. She lets the practice read her card for a while, and later has its
- * medical section erased. The ward is not a party, because an attacker has its original keys.
+ * A test scenario for a patient whose card belongs to the organizations hospice and lab. She lets the organization
+ * practice read her card for a while, and later has its medical section erased. The organization ward is not a party,
+ * because an attacker has its original keys.
  */
 final class ConsentAndErasureScenario {
     private static final Pattern PROPOSED = Pattern.compile("proposed the erasure (\\w+)");
     private static final List<String> HOLDERS = List.of("hospice", "lab", "practice");
 
-    /** The canaries are lowercase, as a search index would store them. */
+    /**
+     * The marker string of the entry written before the consent. Markers are lowercase, as a search index would store
+     * them.
+     */
     private static final String BEFORE = "kanariebeforeqzj";
 
     private static final String DURING = "kanarieduringqzj";
@@ -82,8 +86,9 @@ final class ConsentAndErasureScenario {
     }
 
     /**
-     * Asserts that the practice cannot read entries written after the consent ended. Call it after an amendment that
-     * follows the last entry: a service that has applied the amendment has applied everything before it.
+     * Asserts that the organization "practice" cannot read entries written after the consent ended. Before calling it,
+     * amend the consortium document after the last entry. A service that has applied that amendment has also applied
+     * all earlier entries.
      */
     void assertPracticeLostAccess() throws IOException {
         consortium.awaitVersion("practice");
@@ -161,8 +166,9 @@ final class ConsentAndErasureScenario {
     }
 
     /**
-     * Destroys the replaced keys of all holders. Call it once all of them have new keys. The lab has already lost its
-     * old keys, and the hospice is restarted to show that a service starts without them.
+     * Destroys the old private keys of every organization that held the erased data. Call it once all of them have
+     * rotated their keys. The lab has already lost its old keys. The hospice is restarted to show that a service starts
+     * without them.
      */
     void destroyReplacedKeys() {
         for (String holder : HOLDERS) {

@@ -52,7 +52,9 @@ final class ErasureResidueScanner {
     private final Card card;
 
     /**
-     * @param party the organization whose read model supplies the keys, and whose credentials are used to read Kafka
+     * Creates a scanner for one card.
+     *
+     * @param party the organization whose database supplies the keys, and whose credentials are used to read Kafka
      */
     ErasureResidueScanner(MultiHostConsortium consortium, String party, Card card) {
         this.consortium = consortium;
@@ -60,7 +62,10 @@ final class ErasureResidueScanner {
         this.card = card;
     }
 
-    /** Returns all index keys and section keys that the party's read model currently holds for the section. */
+    /**
+     * Returns the secret keys that the party's database holds for the card's medical section: those that encrypt
+     * content, and those that hash entry names.
+     */
     List<byte[]> keys() throws SQLException {
         Path view = consortium.path("%1$s/organizations/%1$s/view/view.db".formatted(party));
         List<byte[]> keys = new ArrayList<>();
@@ -99,7 +104,9 @@ final class ErasureResidueScanner {
         return Arrays.copyOf(bytes, Math.min(bytes.length, end + ZEROS.length));
     }
 
-    /** Returns the section's wraps in Kafka, both those sent with proposals and those reissued later. */
+    /**
+     * Returns the wraps in Kafka for the card's medical section, both those sent with changes and those reissued later.
+     */
     List<Wrap> wraps() {
         return events().stream()
                 .flatMap(ErasureResidueScanner::wraps)
@@ -114,7 +121,7 @@ final class ErasureResidueScanner {
         return event instanceof Event.ProposalSubmitted submitted ? submitted.wraps().stream() : Stream.empty();
     }
 
-    /** Returns the wraps that can be decrypted with a private wrapping key found in any file of the consortium. */
+    /** Returns the wraps that can still be decrypted with any private key found in the consortium's files. */
     List<Wrap> decryptable(List<Wrap> wraps) throws IOException {
         List<WrappingKey> keys = all(consortium.path(""), MAX_KEY_FILE_BYTES).stream()
                 .flatMap(file -> WRAPPING_KEY

@@ -166,7 +166,10 @@ class LargeDocumentIT {
                 .anyMatch(line -> line.contains("attachment-unknown"));
     }
 
-    /** Returns the verdict on the pack, after asserting that both verifiers agree. */
+    /**
+     * Returns the verification output for the pack, after asserting that the product's verifier and the independent
+     * verifier agree.
+     */
     private List<String> verdict() throws IOException, InterruptedException {
         List<String> independent = IndependentVerifier.launch(
                         consortium.path("pack.zip"), consortium.path("clinic/consortium.json"))

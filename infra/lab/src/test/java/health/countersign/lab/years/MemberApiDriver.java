@@ -55,7 +55,10 @@ record MemberApiDriver(String id, Path directory, int port) {
         return send(request(path), token());
     }
 
-    /** Fetches from this service, as the patient, the log of reads of her card at another organization. */
+    /**
+     * Fetches the log of who read a card at another organization. The request goes to this organization's service, with
+     * the patient's token.
+     */
     ServiceResponse readsAt(String other, Card card) {
         return send(
                 request(card.path() + "/reads/" + other),
@@ -75,7 +78,7 @@ record MemberApiDriver(String id, Path directory, int port) {
                 token());
     }
 
-    /** Opens a card and waits for its commit. Without arguments, all members are parties. */
+    /** Creates a card and waits for its commit. Without arguments, all members are parties. */
     Card open(String... parties) {
         String patient = UUID.randomUUID().toString();
         Change opening = Change.of("seen").entry(FhirSamples.patient(patient));

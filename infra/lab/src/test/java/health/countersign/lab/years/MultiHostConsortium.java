@@ -136,8 +136,8 @@ final class MultiHostConsortium implements AutoCloseable {
     }
 
     /**
-     * Admits a new member and starts its service. The ward drafts the amendment, the newcomer signs it, and the ward
-     * and the given members agree.
+     * Admits a new member and starts its service. The ward proposes the amendment (a new version of the consortium
+     * document). The new member, the ward and the given members sign it.
      */
     void join(String id, String... others) throws IOException {
         prepare(id);
@@ -155,8 +155,8 @@ final class MultiHostConsortium implements AutoCloseable {
     }
 
     /**
-     * Has the proposer draft and sign an amendment and the others sign it, then waits until it takes effect. Returns
-     * the output of the draft command.
+     * Amends the consortium document: the proposer creates and signs the new version, and the others sign it. Waits
+     * until it takes effect, and returns the output of the proposer's command.
      */
     CommandResult amend(String proposer, String options, String... others) {
         awaitVersion(proposer);
@@ -173,7 +173,10 @@ final class MultiHostConsortium implements AutoCloseable {
         return draft;
     }
 
-    /** Has each member sign the amendment as soon as its service has received it. */
+    /**
+     * Has each member sign the proposed version of the consortium document as soon as the member's service has received
+     * it.
+     */
     void agree(String fingerprint, String... members) {
         for (String id : members) {
             await(id + " has heard of the amendment")
@@ -183,7 +186,10 @@ final class MultiHostConsortium implements AutoCloseable {
         }
     }
 
-    /** Waits until the next version takes effect at all members that never leave the consortium. */
+    /**
+     * Waits until the next version of the consortium document takes effect at the members that stay for the whole
+     * scenario.
+     */
     void awaitNextVersion() {
         version++;
         Stream.of("ward", "lab", "hospice").filter(id -> service(id) != null).forEach(this::awaitVersion);
@@ -199,7 +205,7 @@ final class MultiHostConsortium implements AutoCloseable {
         return run(command).ok();
     }
 
-    /** See {@link CommandResult#runAt}. */
+    /** Runs a CLI command in the consortium's root directory. See {@link CommandResult#runAt} for the syntax. */
     CommandResult run(String command) {
         return CommandResult.runAt(root, command);
     }

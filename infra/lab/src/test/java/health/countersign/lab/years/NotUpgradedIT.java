@@ -98,7 +98,7 @@ class NotUpgradedIT {
         }
     }
 
-    /** Downgrades the clinic's service to the release, keeping its read model. */
+    /** Restarts the clinic's service with the previous release, keeping its database. */
     private ManagedProcess downgrade() {
         consortium.service("clinic").process().terminate(MultiHostConsortium.TIMEOUT);
         ManagedProcess service = startRelease(AnyProgram.MEDICAL);

@@ -7,16 +7,24 @@ import java.util.Map;
 
 /** The Kafka cluster and the ledger on which a scenario's consortium runs. */
 interface ScenarioInfrastructure extends AutoCloseable {
-    /** Returns the address options for {@code finish}, {@code join} and {@code open}. */
+    /**
+     * Returns the command-line options with the Kafka and ledger addresses, for the {@code consortium} subcommands
+     * {@code finish}, {@code join} and {@code open}.
+     */
     String addressOptions();
 
     /** Returns the API address of a ledger node. */
     URI ledger();
 
-    /** Returns the option that gives {@code draft} the ledger's chain. */
+    /**
+     * Returns the command-line option that tells {@code consortium draft} which Tendermint chain the ledger runs on.
+     */
     String chainOption();
 
-    /** Returns the option that {@code export} needs to prove commits. */
+    /**
+     * Returns the command-line option that {@code export} needs to include proofs that the ledger committed each
+     * transaction.
+     */
     String proofOption();
 
     /** Returns the {@code kafka.client} settings of a program. */
@@ -25,7 +33,9 @@ interface ScenarioInfrastructure extends AutoCloseable {
     /** Returns the minimum interval between two batches of a lane. */
     Duration batchInterval();
 
-    /** Blocks until Kafka and the ledger are ready. It is called after the first founder's directory is complete. */
+    /**
+     * Blocks until Kafka and the ledger are ready. It is called once the first founding organization has all its files.
+     */
     void start(MultiHostConsortium consortium);
 
     /** Updates the ACLs, as the Kafka operator does after a membership change. */

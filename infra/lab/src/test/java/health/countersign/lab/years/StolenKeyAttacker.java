@@ -37,7 +37,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** An attacker who has a copy of an organization's working keys and Kafka credentials, and opens cards in its name. */
+/**
+ * An attacker who has a copy of the keys and Kafka credentials that an organization's service uses, and creates cards
+ * in its name.
+ */
 final class StolenKeyAttacker {
     private final MemberSettings settings;
     private final LocalMember self;
@@ -60,7 +63,7 @@ final class StolenKeyAttacker {
                 ed25519);
     }
 
-    /** Signs the opening of a card, and blocks until it is written to Kafka. */
+    /** Signs a change that creates a card, and blocks until the change is written to Kafka. */
     OutboxRecord openCard() throws IOException, SQLException {
         OutboxRecord proposal;
         try (Database view =

@@ -38,13 +38,15 @@ class TenYearsIT {
     private ScenarioInfrastructure infrastructure;
     private MemberApiDriver ward;
 
-    /** A card of the founders that is never handed over. */
+    /** A card whose parties are the founding organizations and never change. */
     private Card old;
 
     private Card withHistory;
     private Card withoutHistory;
 
-    /** An entry written before the handover without history, which the new party must not see. */
+    /**
+     * An entry written before its card got a new party without access to the history. The new party must not see it.
+     */
     private String hiddenEntry;
 
     private OutboxRecord stolen;
@@ -118,8 +120,8 @@ class TenYearsIT {
     }
 
     /**
-     * Rotates stolen keys. The attacker's first card is committed, which proves that only the amendment stops the
-     * second.
+     * Simulates a key theft and rotates the stolen keys. The attacker submits one card before the rotation and one
+     * after. The first is committed, which proves that only the rotation stops the second.
      */
     private void keysAreStolen() throws IOException, SQLException {
         StolenKeyAttacker attacker =
@@ -155,8 +157,8 @@ class TenYearsIT {
     }
 
     /**
-     * Recovers from the loss of a required seal key. Nothing is committed without the clinic's seal until the recovery
-     * keys seal the amendment.
+     * Simulates the clinic losing its seal key while every batch requires its seal. Nothing is committed until the
+     * members' offline recovery keys seal a new consortium document that replaces the key.
      */
     private void requiredSealKeyIsLost() throws IOException {
         consortium.awaitVersion("clinic");
@@ -198,7 +200,7 @@ class TenYearsIT {
         consortium.amend("ward", "--remove practice", "hospice", "lab");
         MemberApiDriver expelled = consortium.driver("practice");
         String later = ward.addObservation(withoutHistory);
-        // A service that has applied the next epoch has applied everything before it.
+        // Start another epoch as a barrier: a service that has applied it has also applied all earlier changes.
         consortium.amend("ward", "--policy medical=any(role:medical)", "hospice");
         consortium.awaitVersion("practice");
         assertThat(expelled.get(withoutHistory.path()).body())

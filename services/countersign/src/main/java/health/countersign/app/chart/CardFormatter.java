@@ -77,12 +77,13 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
     }
 
     /**
-     * Writes the allergies. An entry can also state "no known allergies", so a non-empty list needs the warning too.
+     * Writes the allergies. If the record may be incomplete, it adds a warning even to a non-empty list, because an
+     * entry may just state "no known allergies".
      */
     private void writeAllergies(List<ChartEntry> entries) {
         writeGroup("Allergies", entries, this::detail);
         if (!entries.isEmpty() && !new RecordWarnings(chart).isEmpty()) {
-            layout.remark("There may be other allergies: see the warnings above.");
+            layout.remark("The patient may have other allergies: see the warnings above.");
         }
     }
 
@@ -203,8 +204,8 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
     }
 
     /**
-     * Writes entries under a heading, with the organization and date that recorded them. If these are the same for all
-     * entries, they appear once in the heading.
+     * Writes entries under a heading, each with the organization that recorded it and the date. If all entries share an
+     * organization and date, both appear only in the heading.
      */
     private void writeGroup(String title, List<ChartEntry> entries, Function<ChartEntry, String> describe) {
         List<ChartEntry> shown =

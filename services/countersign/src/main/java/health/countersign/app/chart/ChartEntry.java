@@ -30,7 +30,7 @@ record ChartEntry(String card, JsonNode node) {
             "effectiveDateTime effectivePeriod onsetDateTime authoredOn occurrenceDateTime "
                     + "performedDateTime performedPeriod period started recordedDate created date issued dateTime";
 
-    /** JSON pointers to the FHIR elements that can describe the topic of an entry, in order of preference. */
+    /** JSON pointers to the FHIR elements that can supply the display title of an entry, in order of preference. */
     private static final String TITLE_POINTERS =
             "/medicationCodeableConcept /vaccineCode /code /item/0/productOrService "
                     + "/suppliedItem/itemCodeableConcept /ingredient/0/itemCodeableConcept /medicationReference "
@@ -46,7 +46,9 @@ record ChartEntry(String card, JsonNode node) {
         return text(node, "type");
     }
 
-    /** Returns a key that is unique among all entries of the record. */
+    /**
+     * Returns a key made of the card id, resource type and resource id. It is unique across all of the patient's cards.
+     */
     String key() {
         return "%s %s/%s".formatted(card, type(), text(node, "id"));
     }
@@ -81,8 +83,8 @@ record ChartEntry(String card, JsonNode node) {
     }
 
     /**
-     * Returns whether a medication, problem or allergy is active today. An entry without such information counts as
-     * active.
+     * Returns whether a medication, problem or allergy is active today. An entry without a status or an end date is
+     * treated as active.
      */
     boolean isCurrent() {
         JsonNode doses = resource().path(resource().has("dosage") ? "dosage" : "dosageInstruction");
@@ -124,7 +126,9 @@ record ChartEntry(String card, JsonNode node) {
         return FhirValueFormatter.label("type.", type(), type());
     }
 
-    /** Returns a key for the test that produced this result. */
+    /**
+     * Returns a key that identifies the kind of test behind this Observation: its code, or its title if it has no code.
+     */
     String testKey() {
         return code("code").isEmpty() ? title() : resource().at("/code/coding/0/system") + code("code");
     }
@@ -176,8 +180,8 @@ record ChartEntry(String card, JsonNode node) {
     }
 
     /**
-     * Returns the out-of-range flag of a result or of one of its components, or an empty string. The laboratory's
-     * interpretation takes precedence over a comparison with its reference range.
+     * Returns the high or low flag of an Observation or of one of its components, or an empty string. It uses the
+     * laboratory's interpretation if there is one, and otherwise compares the value with the reference range.
      */
     static String abnormalFlag(JsonNode result) {
         JsonNode found = result.path("valueQuantity");

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Formats FHIR values such as names, dates, amounts and doses for display. A missing value becomes an empty string.
- * Spaces at which a line must not break are U+00A0.
+ * Formats FHIR values such as names, dates, amounts and doses for display. A missing value becomes an empty string. The
+ * output uses non-breaking spaces (U+00A0) where a line must not wrap.
  */
 final class FhirValueFormatter {
     private static final ResourceBundle WORDS =
@@ -79,8 +79,8 @@ final class FhirValueFormatter {
     }
 
     /**
-     * Formats a date for display. A year or a month keeps its precision, and a date without a time is the same in every
-     * time zone.
+     * Formats a FHIR date or dateTime for display, without the time of day. A partial date, such as a year, stays
+     * partial. Only values with a time are converted to the local time zone.
      */
     static String day(String text) {
         try {
@@ -117,7 +117,7 @@ final class FhirValueFormatter {
                 : value.toString();
     }
 
-    /** Returns a string unchanged, and a number with all of its original digits. */
+    /** Formats a JSON string or number as text. A number keeps all of its original digits. */
     private static String scalar(JsonNode value) {
         return value.isNumber() && isPrintable(value.decimalValue())
                 ? value.decimalValue().toPlainString()

@@ -32,7 +32,7 @@ public final class HistoryFormatter {
         this.layout = layout;
     }
 
-    /** Writes the history of a card and of its linked cards. */
+    /** Writes the change history of a card and of the same patient's other cards. */
     public void write() {
         new RecordWarnings(chart).writeTo(layout);
         chart.fetchForEachCard("history")
@@ -48,8 +48,8 @@ public final class HistoryFormatter {
     }
 
     /**
-     * Writes the matching uncommitted changes. Skips a change that was proposed again under another id, because both
-     * are the same change.
+     * Writes the uncommitted changes that pass the filter. A change that was resubmitted under a new id is skipped, so
+     * that it does not appear twice.
      */
     private void writeUncommitted(Predicate<JsonNode> filter) {
         chart.fetchForEachCard("proposals")
@@ -80,7 +80,7 @@ public final class HistoryFormatter {
 
     private void noteIfHidden(JsonNode change) {
         if (change.path("entries").isEmpty()) {
-            layout.remark("What it says is not shown to this organization.");
+            layout.remark("This organization may not read the content of this change.");
         }
     }
 
@@ -94,7 +94,7 @@ public final class HistoryFormatter {
                 added.computeIfAbsent(entry.kind(), kind -> new ArrayList<>()).add(chart.title(entry));
             } else {
                 layout.row(
-                        chart.title(entry), first(differences(before, entry.resource()), "nothing that is shown here"));
+                        chart.title(entry), first(differences(before, entry.resource()), "changed only in fields that are not displayed"));
             }
         }
         added.forEach((kind, titles) -> layout.row("New: " + kind, joinWithCounts(titles)));

@@ -23,7 +23,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
 
-/** One person's record: the content of all linked cards, as far as the organization may read it. */
+/**
+ * One patient's record for display: the content of all of the patient's cards, as far as the calling organization may
+ * read it.
+ */
 public final class PatientChart {
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -36,9 +39,9 @@ public final class PatientChart {
     private final List<ChartEntry> entries;
 
     /**
-     * Loads the card and its linked cards.
+     * Loads the given card and the other cards that are linked to it as the same patient.
      *
-     * @param service returns the response for a request path, and throws if the service rejects the request
+     * @param service returns the JSON response for a request path, and throws if the server rejects the request
      */
     public PatientChart(Function<String, JsonNode> service, String card) {
         this.service = service;
@@ -80,7 +83,9 @@ public final class PatientChart {
         return cards.stream().map(card -> service.apply("/v1/cards/%s/%s".formatted(text(card, "card"), subresource)));
     }
 
-    /** Returns the distinct elements of the named list across all cards. */
+    /**
+     * Returns the distinct elements of a JSON array field, such as {@code parties}, across all of the patient's cards.
+     */
     Set<JsonNode> all(String list) {
         return cards.stream()
                 .flatMap(card -> card.path(list).valueStream())
@@ -104,7 +109,7 @@ public final class PatientChart {
                         .toList();
     }
 
-    /** Returns the entries that the other organizations have not confirmed. */
+    /** Returns the entries that were submitted but that the other organizations have not yet approved. */
     List<ChartEntry> unconfirmed() {
         return entries("unconfirmed").toList();
     }
@@ -160,12 +165,15 @@ public final class PatientChart {
     String pendingStatus(JsonNode pending) {
         String names = names(pending.path("awaiting"));
         String state = List.of("expired", "rejected").contains(text(pending, "state"))
-                ? "nobody decided in time; it is sent again"
-                : "agreed, is being written to the ledger";
+                ? "the change was not approved in time and will be resubmitted"
+                : "approved; being written to the ledger";
         return names.isEmpty() ? state : "waits for " + names;
     }
 
-    /** Formats the findings that organizations reported, such as "Clinic, Insurer: The sum is wrong.". */
+    /**
+     * Formats the problems that reviewing organizations reported, each prefixed with the organizations' names. Example:
+     * "Clinic, Insurer: The sum is wrong."
+     */
     List<String> findings(JsonNode responses) {
         Map<String, Set<String>> reporters = new LinkedHashMap<>();
         for (JsonNode response : responses) {

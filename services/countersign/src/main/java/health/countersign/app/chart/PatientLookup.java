@@ -58,8 +58,8 @@ public final class PatientLookup {
     }
 
     /**
-     * Returns the FHIR queries for a search string: one for names and dates, and one for an identifier if the string
-     * could be one.
+     * Returns the FHIR Patient queries for the user's search text. The first searches by name and birth date. A second
+     * searches by identifier if the text contains a digit but no date.
      */
     static List<String> queries(String search) {
         String iso = search.strip()

@@ -6,12 +6,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 
-/** Presents the flags of a person's cards as warnings that the printed record may be incomplete. */
+/**
+ * Formats warnings that a patient's printed record may be incomplete. They come from the flags that the server sets on
+ * the patient's cards.
+ */
 record RecordWarnings(PatientChart chart) {
-    /** A flag that only describes how this organization reads the card. It does not indicate missing data. */
+    /**
+     * The code of a card flag that describes this organization's access to the card. It does not indicate missing data,
+     * so it causes no warning.
+     */
     private static final String READER_ONLY = "reader-only";
 
-    /** The text for a flag that has none of its own, such as a failed verification or a missing attachment. */
+    /**
+     * The warning text for a card flag without a specific text, such as a flag for a failed verification or a missing
+     * attachment.
+     */
     private static final String DEFAULT_TEXT = "some data is missing here or failed verification";
 
     boolean isEmpty() {
@@ -30,8 +39,8 @@ record RecordWarnings(PatientChart chart) {
     }
 
     /**
-     * Returns the heading and text of a warning. Flags about linked cards and possible duplicates carry their own
-     * message.
+     * Returns the heading and text of the warning for a card flag. If the server sent a message with the flag, as it
+     * does for possible duplicate patients, that message is used.
      */
     private static Map.Entry<String, String> row(JsonNode flag) {
         return flag.has("message")

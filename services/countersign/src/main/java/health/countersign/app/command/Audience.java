@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Help;
 
-/** The groups of users under which the help lists the top-level commands. */
+/** The categories, such as "For auditors", under which the help lists the top-level commands. */
 public enum Audience {
     EVALUATORS("Try and test on one machine", "up demo cluster load"),
     INTEGRATORS("For integrators and records staff", "submit card history status watch handover erasure token"),
@@ -17,7 +17,11 @@ public enum Audience {
     private final String heading;
     private final String commands;
 
-    /** @param commands the names of the commands, separated by spaces */
+    /**
+     * Creates a help category.
+     *
+     * @param commands the names of the category's commands, separated by spaces
+     */
     Audience(String heading, String commands) {
         this.heading = heading;
         this.commands = commands;

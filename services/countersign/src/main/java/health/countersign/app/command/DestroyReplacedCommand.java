@@ -21,16 +21,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code countersign keys destroy-replaced}: destroys replaced wrapping keys. This completes erasures, because Kafka
- * still stores the keys of erased sections encrypted to those old keys.
+ * {@code countersign keys destroy-replaced}: destroys an organization's old private decryption keys after a key
+ * rotation. Until then, the old keys can still decrypt erased data that remains in Kafka.
  */
 @Command(
         name = "destroy-replaced",
         description = {
             "Destroys old wrapping keys after a key rotation.",
-            "The old keys can still decrypt erased sections that remain in Kafka. The command asks your"
-                    + " service which keys are current. It does not destroy current keys, or new keys whose"
-                    + " amendment is still pending. Without --yes, it only shows what would be lost."
+            "The old keys can still decrypt erased patient data that remains in Kafka. The command asks" + " your service which keys are current. It does not destroy current keys, or new keys that" + " are still waiting for the other members' approval." + " Without --yes, it only shows what would be lost."
         },
         footer = {
             "  countersign keys destroy-replaced --dir data",
@@ -39,7 +37,7 @@ import picocli.CommandLine.Option;
         exitCodeList = {
             "0:No replaced wrapping keys remain.",
             "1:Nothing was destroyed: the old keys are still needed, or --yes is missing.",
-            "2:Invalid usage, or the keys are not the current keys of a member.",
+            "2:Invalid usage, or the key directory does not contain the organization's current keys.",
             "3:Cannot reach the service or modify the key files."
         })
 final class DestroyReplacedCommand extends ServiceCommand {
@@ -73,9 +71,7 @@ final class DestroyReplacedCommand extends ServiceCommand {
                 "%s in %s".formatted(StatusFormatter.count(replaced.size(), "replaced wrapping key"), directory);
         console.line("Without the %s, %s can no longer read old proposals in Kafka."
                 .formatted(description, caller.organization()));
-        console.line("If the organization loses its read model, it recovers the section keys from other"
-                + " readers. If all readers of a section lose their read models, the section is lost, so"
-                + " back up the read model.");
+        console.line("If the organization then loses its database (read model), it must recover each section's" + " key from another organization that can read the section." + " If all of them lose their databases, the section is lost, so back up your database.");
         if (!yes) {
             console.line("nothing was destroyed yet; to destroy the keys, run:");
             console.line("  " + caller.appendTo(ShellCommand.of("keys", "destroy-replaced", "--yes")));
@@ -89,8 +85,9 @@ final class DestroyReplacedCommand extends ServiceCommand {
     }
 
     /**
-     * Returns the local wrapping keys that an earlier version of the consortium lists and that are no longer current.
-     * Unlisted keys are kept, because nothing is encrypted to them and a future amendment may introduce them.
+     * Returns the keys in {@code localKeys} that the organization used in an earlier consortium version and has since
+     * replaced. Keys that no version lists are excluded: nothing is encrypted to them, and a future version may
+     * introduce them.
      */
     private List<PublicKey> findReplaced(Epoch latest, List<PublicKey> localKeys, Path directory) {
         PublicKey current = wrappingKey(latest)
@@ -118,7 +115,7 @@ final class DestroyReplacedCommand extends ServiceCommand {
         }
         if (StatusFormatter.objects(status.getJsonArray("lanes")).stream()
                 .anyMatch(lane -> lane.getLong("version") != latest.version())) {
-            throw CommandFailure.no("some lanes have not reached consortium version %d yet; try again when they have"
+            throw CommandFailure.no(("cannot destroy the old keys yet: some lanes have not reached consortium version %d;" + " try again later")
                     .formatted(latest.version()));
         }
         long since = StatusFormatter.objects(status.getJsonArray("members")).stream()

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot write files."},
         subcommands = {KeysCommand.Generate.class, DestroyReplacedCommand.class})
 public final class KeysCommand extends CommandGroup {
-    /** {@code countersign keys generate}. */
+    /** {@code countersign keys generate}: creates an organization's signing, encryption and recovery keys. */
     @Command(
             name = "generate",
             description = {

@@ -37,7 +37,7 @@ public abstract class ProgramCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws InterruptedException {
         start(settings == null ? new String[0] : new String[] {settings.toString()});
-        new CountDownLatch(1).await(); // the signal that stops the program also ends the process
+        new CountDownLatch(1).await(); // Block forever. The signal that stops the program also ends the process.
         return ExitCode.OK;
     }
 }

@@ -6,8 +6,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /**
- * {@code countersign} without a subcommand, which shows the help. A program that adds commands to those of the product
- * extends this class and lists all commands, so that it controls their order in the help.
+ * Base class of the top-level {@code countersign} command, which shows the help. Each subclass lists all of its
+ * subcommands, so that it controls their order in the help.
  */
 @Command(
         name = "countersign",

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code countersign token}: prints an access token from the local issuer. */
+/** {@code countersign token}: prints an access token that is signed with a key from the local consortium directory. */
 @Command(
         name = "token",
         description = {

@@ -10,15 +10,15 @@ import java.time.Instant;
 import picocli.CommandLine.Command;
 
 /**
- * {@code countersign reads unclaimed}: lists the citations that were requested for a claim that was never submitted.
+ * {@code countersign reads unclaimed}: lists citations (disclosed proofs of care) that another organization requested
+ * for a claim but did not use in one.
  */
 @Command(
         name = "unclaimed",
-        description = "Lists citations that other organizations obtained for a claim without submitting the"
-                + " claim within 30 days.",
+        description = "Lists citations (proofs of care) that other organizations requested for a claim that they" + " did not submit within 30 days.",
         footer = "  countersign reads unclaimed --as hospital-a",
         exitCodeList = {
-            "0:The citations were listed.",
+            "0:The unused citations (proofs of care) were listed.",
             "1:The service rejected the request.",
             "2:Invalid usage.",
             "3:Cannot reach the service."

@@ -27,9 +27,7 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = {
             "Verifies that no row of an access audit log was changed or removed.",
-            "Each row has a hash that covers the previous row. The command does not contact any service."
-                    + " Save the last hash that it prints: if you pass that hash to a later check with --contains,"
-                    + " the check also detects whether the last rows were removed or the whole log was rewritten."
+            "Each row's hash covers the previous row. The command does not contact any service. Save the" + " last hash that it prints, and pass it to the next check with --contains. That check then" + " also detects whether the last rows were removed or the whole log was rewritten."
         },
         footer = {
             "  countersign reads verify organizations/hospital-a/medical.yaml",
@@ -62,7 +60,7 @@ public final class VerifyReadsCommand extends ConsoleCommand {
         AuditVerdict verdict = verify();
         HashChain end = verdict.end();
         if (!verdict.isIntact()) {
-            console.line("row %,d was changed, or rows are missing before it".formatted(end.length() + 1));
+            console.line("audit log row %,d was changed, or rows are missing before it".formatted(end.length() + 1));
             return ExitCode.NO;
         }
         if (!verdict.hasCheckpoint()) {

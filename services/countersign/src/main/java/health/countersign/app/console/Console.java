@@ -52,7 +52,8 @@ public final class Console {
         return terminal ? new BarProgress(task, total) : new LineProgress(task, total, this::note, System::nanoTime);
     }
 
-    @SuppressWarnings("SystemConsoleNull") // the console can be null on JDK 17 to 21; later JDKs are checked below
+    // System.console() can return null on JDK 17 to 21; later JDKs are handled below
+    @SuppressWarnings("SystemConsoleNull")
     private static boolean onTerminal() {
         java.io.Console console = System.console();
         if (console == null) {

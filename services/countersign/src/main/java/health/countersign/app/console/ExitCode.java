@@ -3,15 +3,18 @@ package health.countersign.app.console;
 /** The exit codes that all commands share. */
 public final class ExitCode {
     public static final int OK = 0;
-    /** The result is negative. For example, a lane failed verification, a change was refused or an attack succeeded. */
+    /**
+     * The exit code for a negative result. For example, a lane failed verification, a change was refused or a simulated
+     * attack succeeded.
+     */
     public static final int NO = 1;
 
     public static final int USAGE = 2;
-    /** A program or service could not be started or reached. */
+    /** The exit code when a program or service could not be started or reached. */
     public static final int UNREACHABLE = 3;
-    /** The wait timed out. The operation may still complete. */
+    /** The exit code when the command timed out waiting for a result. The operation may still complete. */
     public static final int NOT_YET = 4;
-    /** An internal error in this program. */
+    /** The exit code for an internal error in this program. */
     public static final int INTERNAL_ERROR = 70;
 
     private ExitCode() {}

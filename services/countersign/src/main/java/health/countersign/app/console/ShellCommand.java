@@ -14,8 +14,8 @@ public final class ShellCommand {
     private ShellCommand() {}
 
     /**
-     * Returns a command that runs this program with the given arguments. The launcher supplies the name under which the
-     * program was invoked.
+     * Returns a command line that runs this program with the given arguments. The program name comes from the system
+     * property {@code countersign.command}, which the launch script sets.
      */
     public static ShellCommand of(Object... words) {
         ShellCommand line = new ShellCommand();

@@ -78,7 +78,10 @@ public record Addresses(
         return services;
     }
 
-    /** Writes the file atomically. Format version 2 is used if each organization has its own audience. */
+    /**
+     * Writes the addresses to a JSON file atomically. It uses format version 2 if each organization has its own token
+     * audience ({@code aud}), and version 1 otherwise.
+     */
     public void write(Path file) throws IOException {
         Map<String, Object> uris = new LinkedHashMap<>();
         services.forEach((organization, uri) -> uris.put(organization.value(), uri.toString()));

@@ -5,18 +5,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 
 /**
- * The audiences ({@code aud}) that access tokens must have to be accepted. Each organization's programs accept only
- * that organization's id, so a token that is presented to one organization is useless at another. A consortium that was
- * created with one common audience keeps it.
+ * The audience ({@code aud}) values that programs require in access tokens. Normally each organization's programs
+ * require that organization's id, so a token cannot be replayed at another organization. A consortium that was created
+ * with one common audience keeps it.
  *
  * @param separate whether each organization has its own audience
  * @param notification the audience of the notification service that users of this machine connect to
  */
 public record Audiences(boolean separate, String notification) {
-    /** The audience of services that all organizations share. */
+    /** The token audience ({@code aud}) of any service that all organizations share. */
     static final String COMMON = "countersign";
 
-    /** Returns a single audience for all programs, as in consortiums of the first release. */
+    /**
+     * Returns the configuration in which all programs accept the same token audience. Consortiums created by the first
+     * release use it.
+     */
     static Audiences common() {
         return new Audiences(false, COMMON);
     }
@@ -30,7 +33,8 @@ public record Audiences(boolean separate, String notification) {
     }
 
     /**
-     * Returns the audiences with which a consortium's programs start.
+     * Returns the token audiences for a consortium's programs. Each organization gets its own, unless an earlier start
+     * recorded one common audience.
      *
      * @param notification the audience of the notification service, used if each organization has its own audience
      * @throws IOException if the address file from an earlier start is damaged

@@ -15,19 +15,22 @@ public record ConsortiumFiles(Path directory) {
     }
 
     /**
-     * Returns the path of the consortium document with its annex. This file and the ledger are enough for anyone to
-     * verify everything.
+     * Returns the path of {@code consortium.json}, which contains the signed consortium agreement and the lane ids. An
+     * auditor needs only this file and the ledger to verify all lanes.
      */
     public Path consortium() {
         return directory.resolve("consortium.json");
     }
 
-    /** Returns the path of the genesis transactions, which open the lanes on a ledger. */
+    /** Returns the path of the file with each lane's first (genesis) transaction. */
     public Path genesis() {
         return directory.resolve("genesis.json");
     }
 
-    /** Returns the path of the amendment that was last drafted or signed here. */
+    /**
+     * Returns the path of the most recent amendment to the consortium agreement that was drafted or signed in this
+     * directory.
+     */
     public Path amendment() {
         return directory.resolve("amendment.json");
     }
@@ -55,7 +58,7 @@ public record ConsortiumFiles(Path directory) {
                 .toList();
     }
 
-    /** Finds a copy of the consortium document in an organization's folder. */
+    /** Finds a copy of {@code consortium.json} in any organization's folder. */
     Optional<Path> copyOfConsortium() throws IOException {
         if (Files.notExists(organizations())) {
             return Optional.empty();
@@ -73,7 +76,10 @@ public record ConsortiumFiles(Path directory) {
         return organization(organization).resolve("keys");
     }
 
-    /** Returns the directory of the read model that an organization builds from the event log and the ledger. */
+    /**
+     * Returns the directory of an organization's read model, the local database that it builds from Kafka and the
+     * ledger.
+     */
     public Path view(OrganizationId organization) {
         return organization(organization).resolve("view");
     }
@@ -90,7 +96,10 @@ public record ConsortiumFiles(Path directory) {
         return directory.resolve("validator");
     }
 
-    /** Returns the path of the key that authenticates the cursors given to subscribers. */
+    /**
+     * Returns the path of the key that protects subscribers' cursors (positions for resuming an event stream) against
+     * tampering.
+     */
     public Path cursorKey() {
         return directory.resolve("notification").resolve("cursor.key");
     }
@@ -105,7 +114,7 @@ public record ConsortiumFiles(Path directory) {
         return directory.resolve("issuer").resolve("jwks.json");
     }
 
-    /** Returns the path of the key for the link that signs in users of this machine. */
+    /** Returns the path of the secret key for sign-in links, with which users of this machine log in. */
     public Path signInKey() {
         return directory.resolve("issuer").resolve("sign-in.key");
     }

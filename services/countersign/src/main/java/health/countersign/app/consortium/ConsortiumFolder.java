@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The directory of a consortium. Writes the settings files of the consortium's programs. */
+/** Writes the settings files for all programs in a consortium's directory. */
 public final class ConsortiumFolder {
     private static final YAMLMapper YAML = new YAMLMapper();
 
@@ -51,8 +51,8 @@ public final class ConsortiumFolder {
     }
 
     /**
-     * Opens the directory, and creates the consortium and the token issuer if they do not exist yet. If a chain is
-     * given, all members sign that their ledger uses it.
+     * Opens the directory, and creates the consortium and the token issuer if they do not exist yet. If a Tendermint
+     * chain is given, all members sign it as the consortium's ledger.
      */
     public static ConsortiumFolder openOrCreate(ConsortiumFiles files, Agreement agreement, Optional<LedgerChain> chain)
             throws IOException {
@@ -73,7 +73,10 @@ public final class ConsortiumFolder {
         }
     }
 
-    /** Opens the directory of a single founder, after all founders have signed. */
+    /**
+     * Opens the directory of one founding organization. Call this after all founders have signed the consortium
+     * agreement.
+     */
     public static ConsortiumFolder ofFounder(ConsortiumFiles files, FoundingFile signed, Organization own)
             throws IOException {
         ServiceTokenSettings.storeMemberKeys(
@@ -93,8 +96,8 @@ public final class ConsortiumFolder {
     }
 
     /**
-     * Returns the public keys for the tokens with which an organization's service calls other services. Generates a key
-     * if there is none.
+     * Returns the public keys that verify the access tokens of an organization's service. The service uses these tokens
+     * to call other services. Generates a key if there is none.
      */
     public static Object tokenKeys(ConsortiumFiles files, OrganizationId organization) throws IOException {
         return ServiceTokenSettings.local(files, organization).keySet();
@@ -104,7 +107,10 @@ public final class ConsortiumFolder {
         return consortium;
     }
 
-    /** Returns the folders of the organizations in this directory, in document order. */
+    /**
+     * Returns the folders of the organizations in this directory, in the order in which the consortium agreement lists
+     * them.
+     */
     public List<OrganizationFolder> organizations() {
         ServiceTokenSettings serviceTokens = new ServiceTokenSettings(files, document);
         return IntStream.range(0, localMembers.size())
@@ -133,8 +139,8 @@ public final class ConsortiumFolder {
     }
 
     /**
-     * Writes the settings of all programs for organizations that will each run on their own machines and use their own
-     * notification service.
+     * Writes the settings of all programs for a distributed setup. Each organization runs on its own machines and has
+     * its own notification service.
      */
     public void writeDistributed(InfrastructureEndpoints endpoints, ProgramPorts ports) throws IOException {
         writeEmbedded(endpoints, ports);

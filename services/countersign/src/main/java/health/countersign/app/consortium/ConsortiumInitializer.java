@@ -16,11 +16,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.commons.io.file.PathUtils;
 
-/** Founds the consortium of a directory on the first start, and loads it on later starts. */
+/** Creates a new consortium in a directory on the first start, and loads it on later starts. */
 public record ConsortiumInitializer(ConsortiumFiles files, Ed25519 ed25519) {
 
     /**
-     * Loads the directory's consortium, or founds it if there is none.
+     * Loads the directory's consortium, or creates one if there is none.
      *
      * @throws CommandFailure if the agreement is invalid, or if the directory holds an incomplete consortium
      */
@@ -39,7 +39,8 @@ public record ConsortiumInitializer(ConsortiumFiles files, Ed25519 ed25519) {
     }
 
     /**
-     * Returns the consortium bound to the given ledger chain. If it names no chain yet, all members sign this one.
+     * Returns the consortium bound to the given Tendermint chain. If the consortium has no chain yet, all members sign
+     * the given one.
      *
      * @throws CommandFailure if the members have already signed a different chain
      */
@@ -55,8 +56,8 @@ public record ConsortiumInitializer(ConsortiumFiles files, Ed25519 ed25519) {
     }
 
     /**
-     * Founds the consortium in a temporary directory and moves it into place once it is complete, so that an
-     * interruption never overwrites existing keys.
+     * Creates the consortium in a temporary directory and moves it into place once it is complete. An interruption
+     * therefore never overwrites existing keys.
      */
     private Consortium create(Agreement agreement) throws IOException {
         requireNoLeftovers();
@@ -80,7 +81,8 @@ public record ConsortiumInitializer(ConsortiumFiles files, Ed25519 ed25519) {
     }
 
     /**
-     * Fails if the directory holds files of a consortium whose document is missing. Such files must not be overwritten.
+     * Fails if {@code consortium.json} is missing but the directory has other consortium files, such as keys. Those
+     * files must not be overwritten.
      */
     private void requireNoLeftovers() throws IOException {
         List<String> existing = files.foundingPaths().stream()
@@ -92,16 +94,15 @@ public record ConsortiumInitializer(ConsortiumFiles files, Ed25519 ed25519) {
         }
         String remedy = files.copyOfConsortium()
                 .map(copy -> "restore consortium.json from " + copy)
-                .orElse("restore consortium.json if the consortium exists, move these files elsewhere if"
-                        + " it does not");
+                .orElse("restore consortium.json from a backup, or move these files elsewhere if the" + " consortium was never created");
         String problem = "%s has no consortium.json but contains %s, which will not be overwritten"
                 .formatted(files.directory(), String.join(", ", existing));
         throw CommandFailure.usage("%s; %s, or choose another directory".formatted(problem, remedy));
     }
 
     /**
-     * Fails if the keys of any organization are missing. Settings are written for all organizations, so the others
-     * would receive public keys that this organization does not have.
+     * Fails if any organization's key directory is missing. Otherwise, writing the settings would give the other
+     * organizations public keys that this organization does not own.
      */
     private void requireAllKeys(Consortium consortium) {
         List<String> missing = consortium.document().organizations().stream()

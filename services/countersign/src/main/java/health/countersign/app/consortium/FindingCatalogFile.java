@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The public catalog of finding codes and their messages, collected from the rules of all organizations. */
+/**
+ * Writes the public catalog of finding codes and their messages. A finding is a problem that a review rule reports in a
+ * change.
+ */
 final class FindingCatalogFile {
     private FindingCatalogFile() {}
 

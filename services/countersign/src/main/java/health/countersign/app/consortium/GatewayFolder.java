@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The gateway's files in an organization's folder: the settings, the journal and its key, and a key for signing tokens.
+ * Creates the files of an organization's HL7 v2 and X12 gateway: its settings, the key that encrypts its stored
+ * messages, and a key for signing access tokens.
  */
 public record GatewayFolder(ConsortiumFiles files, OrganizationId organization) {
     /** The registered port for HL7. */

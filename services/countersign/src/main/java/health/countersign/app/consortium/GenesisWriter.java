@@ -23,7 +23,8 @@ public record GenesisWriter(Vertx vertx, Ledger ledger) {
     private static final Backoff POLL_MILLIS = Backoff.doubling(20, 1_000);
 
     /**
-     * Opens the lanes on the ledger with the given nodes, and blocks until they are committed.
+     * Writes each lane's first (genesis) transaction through the given ledger nodes, and blocks until all are
+     * committed.
      *
      * @throws CommandFailure if the ledger is unreachable or does not commit all genesis transactions in time
      */
@@ -38,12 +39,12 @@ public record GenesisWriter(Vertx vertx, Ledger ledger) {
             new GenesisWriter(vertx, ledger).open(genesis).await(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException timedOut) {
             throw CommandFailure.unreachable(
-                    "timed out after %d s waiting for the ledger to open all lanes; try again"
+                    ("timed out after %d s waiting for the ledger to commit the first transaction of each" + " lane; try again")
                             .formatted(timeout.toSeconds()),
                     timedOut);
         } catch (LedgerException failed) {
             throw CommandFailure.unreachable(
-                    "cannot open the lanes on the ledger at %s: %s"
+                    "cannot write the first transaction of each lane to the ledger at %s: %s"
                             .formatted(
                                     nodes.stream()
                                             .map(node -> node.api().toString())

@@ -9,14 +9,15 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The connection settings with which the organizations' programs reach the shared infrastructure.
+ * The connection settings for the infrastructure that the organizations' programs use: Kafka, the ledger and the
+ * databases.
  *
  * @param brokers the Kafka addresses, as {@code host:port}
  * @param minBatchInterval the minimum interval between batches; a multi-node ledger works best with few, large
  *     transactions
  * @param kafkaClient transport and authentication settings under Kafka's property names; a name that ends in {@code
  *     -file} refers to a file that contains the value
- * @param store the read model settings of an organization, in the format of its service's settings
+ * @param store an organization's database settings, in the format of its service's settings
  * @param isPlain whether the embedded broker and ledger node can provide this infrastructure
  */
 public record InfrastructureEndpoints(
@@ -32,7 +33,9 @@ public record InfrastructureEndpoints(
     /** The addresses of a ledger node's API and event stream. */
     public record LedgerAddress(URI api, URI stream) {}
 
-    /** Returns endpoints without authentication and with each read model in a file, as used on a single machine. */
+    /**
+     * Returns the settings for a single machine: no authentication, and a SQLite file as each organization's database.
+     */
     public static InfrastructureEndpoints plain(List<String> brokers, List<LedgerAddress> ledger) {
         return new InfrastructureEndpoints(
                 brokers, ledger, Duration.ZERO, (id, program) -> Map.of(), id -> SQLITE_STORE, true);

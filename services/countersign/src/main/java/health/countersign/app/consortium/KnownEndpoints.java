@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The service addresses and token keys of all members, including its own, as far as one organization knows them. */
+/** Looks up each member's service address and public token keys, from the files that one organization has. */
 public final class KnownEndpoints {
     private static final String NO_KEYS = "{\"keys\":[]}";
 
@@ -26,8 +26,8 @@ public final class KnownEndpoints {
     private final Map<OrganizationId, Contact> known = new TreeMap<>();
 
     /**
-     * Loads the known contacts. Amendments take precedence over the founding files, which take precedence over the
-     * settings.
+     * Loads the members' addresses and token keys. Values from amendments to the consortium agreement override those
+     * from the founding file. Local settings files are the last fallback.
      */
     public KnownEndpoints(ConsortiumFiles files, OrganizationId self, ConsortiumHistory history) throws IOException {
         this.files = files;
@@ -72,7 +72,10 @@ public final class KnownEndpoints {
         return Files.exists(copy) ? Files.readString(copy) : NO_KEYS;
     }
 
-    /** Generates a new token key and returns the organization's own contact with it. The old key is kept. */
+    /**
+     * Generates a new key for signing this organization's access tokens, and keeps the old key. Returns the
+     * organization's address together with the new public key.
+     */
     public Contact rotateTokenKey(String address) throws IOException {
         return new Contact(
                 self,

@@ -9,7 +9,10 @@ import java.nio.file.Files;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The token issuer on this machine. Anyone who can read its directory can issue tokens for the organizations. */
+/**
+ * Issues access tokens with a key from the local consortium directory. Anyone who can read that directory can issue
+ * tokens for its organizations.
+ */
 public final class LocalTokens {
     static final String ISSUER = "countersign-laptop";
 

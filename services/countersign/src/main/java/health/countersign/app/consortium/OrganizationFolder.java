@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The folder of one organization. It is self-contained, so the organization's programs can run with it on any machine.
- * Paths in its settings are relative to the folder.
+ * Writes the settings files in one organization's folder. The folder is self-contained, so the organization's programs
+ * can run with it on any machine. Paths in the settings are relative to the folder.
  *
  * @param index the zero-based position of the organization among those on this machine
  */
@@ -93,9 +93,9 @@ public record OrganizationFolder(
     }
 
     /**
-     * Returns the settings that {@link #write} would store, for a program that stays on this machine and needs no
-     * settings file. Such a program reads the other organizations' token keys from their folders. This method also
-     * writes the files that the settings refer to.
+     * Returns a program's settings in memory instead of writing a settings file. The program must run on this machine,
+     * because it reads the other organizations' token keys from their folders. Files that the settings refer to are
+     * still written.
      */
     public Map<String, Object> tree(ProgramKind kind, InfrastructureEndpoints endpoints, ProgramPorts ports)
             throws IOException {
@@ -189,8 +189,8 @@ public record OrganizationFolder(
     }
 
     /**
-     * Returns the ledger settings. The organization's own node comes first, as if each organization ran one, and the
-     * other nodes serve as fallbacks.
+     * Returns the ledger settings with the node list rotated by the organization's index. Each organization thus
+     * prefers a different node, as if it ran its own, and uses the others as fallbacks.
      */
     private Map<String, Object> ledger(InfrastructureEndpoints endpoints) {
         List<InfrastructureEndpoints.LedgerAddress> nodes = new ArrayList<>(endpoints.ledger());

@@ -73,7 +73,8 @@ public record ProgramPorts(
     }
 
     /**
-     * Returns a layout with 100 ports for each kind of program, of which the nth organization uses the nth.
+     * Returns a port layout with a range of 100 ports for each kind of program. Each organization uses the port at its
+     * own index in each range.
      *
      * @param base the port of the first organization's service
      * @throws IllegalArgumentException if there are not enough ports above the base
@@ -83,8 +84,8 @@ public record ProgramPorts(
     }
 
     /**
-     * Returns the layout with 100 ports per kind if that is enough for the given number of organizations, and {@link
-     * #wide} otherwise.
+     * Returns a port layout for the given number of organizations: 100 ports per kind of program, or {@link #wide} for
+     * more than 100 organizations.
      */
     public static ProgramPorts from(int base, int organizations) {
         return organizations > 100 ? wide(base, organizations) : from(base);

@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The settings with which organizations' services call each other, to fetch citations and to show patients who read
- * their records. Each service issues its own tokens with a key in its folder. The other services accept these tokens
- * only for the issuing organization.
+ * Generates the token settings for calls between organizations' services. Such calls fetch proofs of care for claims,
+ * and show patients who read their records. Each service signs its own tokens with a key in its folder. Other services
+ * accept these tokens only for the issuing organization.
  */
 final class ServiceTokenSettings {
     private static final String KEY = "tokens.key";
@@ -33,9 +33,12 @@ final class ServiceTokenSettings {
 
     /** The location from which a service reads the other services' public token keys. */
     enum KeySets {
-        /** Copies in the service's own folder, which keeps the folder portable. */
+        /** The service reads copies of the keys in its own folder, so the folder can be moved to another machine. */
         COPIED,
-        /** The folder of each key's owner, so that 200 organizations need 200 files instead of 39,800. */
+        /**
+         * The service reads each key from its owner's folder. With 200 organizations, this needs 200 files instead of
+         * 39,800 copies.
+         */
         SHARED
     }
 
@@ -64,8 +67,8 @@ final class ServiceTokenSettings {
     }
 
     /**
-     * Returns the issuers of service tokens that an organization's service accepts in addition to user tokens, keyed by
-     * name.
+     * Returns the token issuer settings for all other organizations, keyed by issuer name. With them, this
+     * organization's service accepts calls from the other services.
      */
     Map<String, Object> issuers(OrganizationId organization, KeySets keySets) throws IOException {
         Map<String, Object> issuers = new LinkedHashMap<>();
@@ -91,8 +94,8 @@ final class ServiceTokenSettings {
     }
 
     /**
-     * Copies one organization's public keys into another's folder and returns the file. The keys of an organization on
-     * another machine were already {@linkplain #storeMemberKeys stored there}.
+     * Copies the public token keys of {@code owner} into the folder of {@code holder}, and returns the file. If the
+     * owner is on another machine, {@link #storeMemberKeys} has already written that file.
      */
     private Path publishCopy(OrganizationId owner, OrganizationId holder) throws IOException {
         Path file = keySet(files, holder, owner);
@@ -121,7 +124,10 @@ final class ServiceTokenSettings {
                 files.organization(organization).resolve(KEY), issuer(organization), WallClock.system());
     }
 
-    /** Generates an additional token key. The service starts to use it once an amendment lists it. */
+    /**
+     * Generates an additional key for signing the service's access tokens. The service starts to use it once a new
+     * version of the consortium agreement lists it.
+     */
     static LocalIssuer generateNextKey(ConsortiumFiles files, OrganizationId organization) throws IOException {
         Path file = files.organization(organization)
                 .resolve(KEY + "." + UUID.randomUUID().toString().substring(0, 8));

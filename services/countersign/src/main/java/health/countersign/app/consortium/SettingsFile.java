@@ -40,7 +40,7 @@ public record SettingsFile(Path file, JsonNode tree) {
 
     private static List<SettingsFile> readFolder(Path folder) {
         return Stream.of(RunnableProgram.values())
-                // the gateway does not participate in the consortium protocol
+                // skip the HL7 v2 and X12 gateway, which uses neither Kafka nor the ledger
                 .filter(program -> program != RunnableProgram.GATEWAY)
                 .map(program -> folder.resolve(program + ".yaml"))
                 .filter(Files::exists)

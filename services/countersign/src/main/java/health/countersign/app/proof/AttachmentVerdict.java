@@ -11,10 +11,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The result of checking a card's attachment files against the attachments that its valid contents reference.
+ * The result of checking the attachment files in a pack against the attachments that a card's verified entries
+ * reference.
  *
- * @param referenced the number of distinct attachments that the contents reference
- * @param files the number of these for which the pack has a matching file
+ * @param referenced the number of distinct attachments that the entries reference
+ * @param files the number of referenced attachments for which the pack has a matching file
  */
 public record AttachmentVerdict(long referenced, long files, List<String> flaws) {
     public AttachmentVerdict {

@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The result of checking a card's contents against the commitments of its changes.
+ * The result of verifying one card in a pack. The content of each change is compared with the commitment (content hash)
+ * in the change's signed header.
  *
- * @param contents the number of contents that match their commitment
+ * @param contents the number of changes whose content matches its commitment
  * @param changes the card's valid changes, with or without content
  */
 public record CardVerdict(
@@ -25,7 +26,7 @@ public record CardVerdict(
     }
 
     /**
-     * A content that failed verification.
+     * A verification error in the content of one change.
      *
      * @param line the one-based line number in the card's file
      * @param change the change that the content claims to belong to, or empty if the line is unreadable
@@ -50,7 +51,7 @@ public record CardVerdict(
         return flaws.isEmpty() && attachments.flaws().isEmpty();
     }
 
-    /** Returns the text report: one summary line and one line per flaw. */
+    /** Returns the text report: one summary line and one line per verification error. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("card %s: %s, %,d contents".formatted(card, isValid() ? "valid" : "INVALID", contents));
@@ -60,8 +61,8 @@ public record CardVerdict(
     }
 
     /**
-     * Returns the lines that describe the pack's evidence on the card's changes. None is indented, because indented
-     * lines denote flaws.
+     * Returns the report lines that show who approved each of the card's changes and whether the pack has its content.
+     * They are not indented, because the report indents only errors.
      */
     List<String> evidence() {
         List<String> lines = new ArrayList<>();

@@ -3,11 +3,11 @@ package health.countersign.app.proof;
 import java.util.Map;
 
 /**
- * The result of verifying a pack's blocks against the chain whose validators must have committed the transactions.
+ * The result of checking that the ledger's Tendermint validators (its nodes) signed the blocks in a pack.
  *
- * @param validators the number of validators in the latest consortium version
- * @param changed whether any consortium version lists different validators
- * @param blocks the number of the pack's blocks that are proven to be in the chain
+ * @param validators the number of Tendermint validators in the latest consortium version
+ * @param changed whether any consortium version lists different Tendermint validators
+ * @param blocks the number of the pack's blocks that are proven to be on the ledger
  */
 public record ChainVerdict(String chain, long validators, boolean changed, long blocks) {
     /** Returns the line for the text report. */

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A valid change of a card, with the evidence that a pack holds about it.
+ * A valid change of a card, with what a pack proves about it.
  *
  * @param late refusals that arrived after the change was already in a batch
  * @param time the time of the block that contains the change, if the pack proves it
- * @param content whether the pack has the change's content and that content matches the commitment
- * @param erasedBy the change that erased its content
+ * @param content whether the pack has the change's content, and that content matches the hash in the signed header
+ * @param erasedBy the later change that erased this change's content, if any
  */
 public record ChangeEvidence(
         EndorsedChange change,
@@ -30,7 +30,7 @@ public record ChangeEvidence(
         late = List.copyOf(late);
     }
 
-    /** Creates evidence that has no content yet. */
+    /** Creates the evidence for a change as it appears on the ledger, before its content has been verified. */
     ChangeEvidence(EndorsedChange change, Optional<Instant> time) {
         this(change, List.of(), time, false, Optional.empty());
     }
@@ -45,7 +45,10 @@ public record ChangeEvidence(
         return new ChangeEvidence(change, late, time, true, erasedBy);
     }
 
-    /** Returns this evidence with the latest erasure of its section applied. */
+    /**
+     * Returns a copy that is marked as erased by the given erasure, which is the latest one for this change's section.
+     * Returns this object unchanged if the erasure does not cover the change.
+     */
     ChangeEvidence withErasure(ChangeEvidence erasure) {
         boolean survives =
                 erasure.header().erases().size() == 1 && header().dependencies().contains(erasure.id());

@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * The result of checking which consortium a pack belongs to.
  *
- * @param name the consortium's name and version, or an empty string if the file cannot be read
- * @param compared whether the consortium was confirmed to be the one that the caller trusts
+ * @param name the consortium's name and version, or an empty string if the pack's consortium file cannot be read
+ * @param compared whether the pack's consortium file was confirmed to match a trusted file that the user supplied
  */
 public record ConsortiumVerdict(String name, boolean compared, Optional<Violation> flaw) {
     /** A reason why none of the pack's data can be verified. */

@@ -19,17 +19,20 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Fetches the contents of a card's changes, as Merkle leaves, from an organization's service. Calls block. */
+/**
+ * Fetches the content of a card's changes from an organization's service. The content arrives as Merkle tree leaves
+ * (salted field values), so that it can be verified. Calls block.
+ */
 public record ContentFetcher(RestClient api) {
     private static final String ALL_FIELDS =
             Stream.of(LeafField.values()).map(LeafField::wire).collect(Collectors.joining(","));
 
     /**
-     * The contents of a card that an organization discloses.
+     * The content of a card, as far as the exporting organization may read it.
      *
-     * @param contents the contents of the changes that it may read, in ledger order
-     * @param closed the number of changes without content, because it may not read their section
-     * @param linked the other cards of the same person
+     * @param contents the content of each readable change, in ledger order
+     * @param closed the number of changes whose section the organization may not read
+     * @param linked the same patient's other cards
      * @param warnings the service's messages about unavailable linked cards, unconfirmed links and possible duplicates
      */
     public record FetchedContents(
@@ -42,9 +45,9 @@ public record ContentFetcher(RestClient api) {
     }
 
     /**
-     * Fetches every leaf of each committed change of a card that the organization may read.
+     * Fetches the full content of each committed change of a card that the organization may read.
      *
-     * @throws ProblemException if the service refuses to disclose them
+     * @throws ProblemException if the service refuses to disclose the content
      * @throws MalformedException if a response does not match the request
      */
     public FetchedContents fetch(CardId card) {

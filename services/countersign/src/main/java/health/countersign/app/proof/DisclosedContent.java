@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The complete content of a change, in a form that anyone can hash and compare with the commitment in the change's
- * header. No Merkle path is needed, because all leaves are present.
+ * The complete content of a change, as the leaves (salted field values) of a Merkle tree. Anyone can hash the leaves
+ * and compare the result with the content hash in the change's header. No Merkle path is needed, because all leaves are
+ * present.
  *
  * @param leaves seven leaves for each entry, in the order of {@link health.countersign.domain.LeafField}
  */
@@ -31,7 +32,7 @@ public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
         }
     }
 
-    /** A value and the 32-byte random salt that is hashed with it. */
+    /** One leaf of the Merkle tree: a field value and the 32-byte random salt that is hashed with it. */
     public record Leaf(Bytes random, Bytes value) {
         public Leaf {
             if (random.length() != SALT_BYTES) {
@@ -48,7 +49,10 @@ public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
         }
     }
 
-    /** Computes the commitment that the header of a change with this content must have. */
+    /**
+     * Computes the commitment, a hash over the content's Merkle tree. It must equal the commitment in the change's
+     * signed header.
+     */
     public Digest commitment() {
         return ContentCommitment.of(leaves.stream()
                 .map(leaf -> MerkleTree.leaf(leaf.random().array(), leaf.value().array()))
@@ -78,8 +82,8 @@ public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
     }
 
     /**
-     * Parses a content strictly. To check that it belongs to its change, compare its {@link #commitment} with the
-     * header.
+     * Parses the content of a change from JSON, strictly, but does not verify it. To verify it, compare its hash
+     * ({@link #commitment}) with the one in the change's header.
      */
     public static DisclosedContent of(Object tree) {
         return StrictObjectReader.read(

@@ -1,6 +1,9 @@
 package health.countersign.app.proof;
 
-/** Thrown if a file is not a pack at all. Invalid data inside a well-formed pack is reported in a verdict instead. */
+/**
+ * Thrown if a file does not have the structure of a pack. Invalid data inside a well-formed pack appears in the
+ * verification report instead.
+ */
 public final class MalformedPackException extends RuntimeException {
     /**
      * Creates the exception.

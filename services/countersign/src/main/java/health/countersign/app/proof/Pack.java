@@ -24,8 +24,8 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
 /**
- * A pack that is open for reading. File names and sizes are checked before any data is read. The data itself is not yet
- * verified.
+ * Reads the files in a pack, which is a ZIP archive. It checks file names and sizes before reading any data, but does
+ * not verify the data.
  */
 public final class Pack implements AutoCloseable {
     private final ZipFile zip;
@@ -111,7 +111,10 @@ public final class Pack implements AutoCloseable {
         }
     }
 
-    /** Checks that the description matches the file names byte for byte, because a pack has only one valid encoding. */
+    /**
+     * Checks that {@code pack.json} is exactly what the archive's file names imply. The comparison is byte for byte,
+     * because a pack has only one valid encoding.
+     */
     private void checkDescription() throws IOException {
         byte[] expected =
                 CanonicalJson.bytes(PackFormat.description(lanes(), cards, hasProofs(), !attachments.isEmpty()));
@@ -135,12 +138,15 @@ public final class Pack implements AutoCloseable {
         return names.contains(PackFormat.BLOCKS);
     }
 
-    /** Returns the blocks that the pack's proofs refer to. */
+    /** Returns a reader for the ledger blocks that the pack's inclusion proofs refer to. */
     PackLines blocks() throws IOException {
         return lines(PackFormat.BLOCKS, PackFormat.MAX_PROOF_LENGTH);
     }
 
-    /** Returns the proofs of a lane's transactions, or no lines if the pack has no such file. */
+    /**
+     * Returns a reader for the proofs that a lane's transactions are on the ledger. The reader is empty if the pack has
+     * no such file.
+     */
     PackLines proofs(int lane) throws IOException {
         return lines(PackFormat.proofs(lane), PackFormat.MAX_PROOF_LENGTH);
     }
@@ -155,17 +161,23 @@ public final class Pack implements AutoCloseable {
         return document(PackFormat.CONSORTIUM);
     }
 
-    /** Returns the transactions of a lane, or no lines if the pack has no file for it. */
+    /**
+     * Returns a reader for a lane's transactions, one per line. The reader is empty if the pack has no file for the
+     * lane.
+     */
     PackLines lane(int lane) throws IOException {
         return lines(PackFormat.lane(lane), PackFormat.MAX_TRANSACTION_LENGTH);
     }
 
-    /** Returns the contents of a card. */
+    /** Returns a reader for the content of a card's changes, one change per line. */
     PackLines card(CardId card) throws IOException {
         return lines(PackFormat.card(card), PackFormat.MAX_CONTENT_LENGTH);
     }
 
-    /** Returns the unverified digests in the file names of a card's attachments, in ascending order. */
+    /**
+     * Returns the SHA-256 digests that serve as the file names of a card's attachments, in ascending order. They are
+     * not checked against the files.
+     */
     List<Digest> attachments(CardId card) {
         return attachments.getOrDefault(card.value(), new TreeSet<>()).stream()
                 .map(Digest::new)

@@ -17,18 +17,18 @@ import java.util.Optional;
 
 /** Verifies each block of a pack once, and verifies the proofs that a transaction is in one of these blocks. */
 final class PackBlockVerifier {
-    /** The ledger chain of each consortium version, starting with the first. */
+    /** The ledger's Tendermint chain id and validator nodes in each consortium version, oldest version first. */
     private final List<LedgerChain> chains;
 
     private final Map<LedgerChain, CommitProofVerifier> verifiers = new HashMap<>();
     private final Map<Long, VerifiedBlock> blocks = new HashMap<>();
     private long lastHeight = -1;
 
-    /** A block with its verification result for each validator set. */
+    /** A ledger block with its verification result for each set of Tendermint validators. */
     private record VerifiedBlock(BlockProof proof, Map<LedgerChain, Optional<ProofError>> flaws) {
         /**
-         * Returns the block's flaw under the allowed validator sets. A block names its validators, so it matches at
-         * most one of the sets.
+         * Returns the block's verification error, or empty if one of the allowed Tendermint validator sets signed it. A
+         * block names its validators, so at most one set can match.
          */
         Optional<ProofError> flaw(List<LedgerChain> allowed) {
             Optional<ProofError> wrongValidators = Optional.of(ProofError.VALIDATORS);
@@ -51,9 +51,9 @@ final class PackBlockVerifier {
     }
 
     /**
-     * Creates a verifier for the chains of all consortium versions.
+     * Creates a verifier that knows the ledger's Tendermint validators in every consortium version.
      *
-     * @param latest the latest epoch of a consortium that names a chain
+     * @param latest the consortium's latest epoch; the consortium must specify a Tendermint chain
      */
     PackBlockVerifier(Epoch latest, SignatureVerifier signatures) {
         this.chains =
@@ -62,8 +62,8 @@ final class PackBlockVerifier {
     }
 
     /**
-     * Reads and verifies all blocks. Ignores a line that is not a block in canonical JSON or is not higher than the
-     * preceding blocks.
+     * Reads and verifies the pack's ledger blocks, one per line. It skips lines that are not a block in canonical JSON,
+     * and blocks that are not in ascending order of height.
      */
     void read(PackLines lines) throws IOException {
         for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
@@ -89,10 +89,11 @@ final class PackBlockVerifier {
     }
 
     /**
-     * Verifies that a line proves the inclusion of the transaction in a block.
+     * Verifies the proof that a transaction is included in a ledger block.
      *
-     * @param version the consortium version in force at the transaction. The validators of the previous and the next
-     *     version are also accepted, because the ledger does not switch validators exactly at the epoch.
+     * @param line the proof as a line of the pack, or empty if it is missing
+     * @param version the consortium version in effect at the transaction. The Tendermint validators of the previous and
+     *     next versions are also accepted, because the ledger does not switch validators exactly when an epoch starts.
      */
     Proof verify(Optional<byte[]> line, Transaction tx, int version) {
         if (line.isEmpty()) {

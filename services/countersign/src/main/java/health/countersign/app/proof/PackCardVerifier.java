@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Verifies the contents of a card. Each content must match the commitment of one of the card's valid changes. */
+/**
+ * Verifies the content that a pack has for one card. Each line must match the content hash in the signed header of one
+ * of the card's valid changes.
+ */
 final class PackCardVerifier {
     private final CardId card;
     private final Map<ChangeId, ChangeEvidence> changes = new LinkedHashMap<>();

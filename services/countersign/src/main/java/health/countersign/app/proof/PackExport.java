@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
-/** Writes lanes, proofs and contents into a pack. Calls block, and a few hundred ledger blocks are held in memory. */
+/**
+ * Exports ledger transactions, their inclusion proofs and card data into a pack. Calls block, and a few hundred ledger
+ * blocks are held in memory.
+ */
 public final class PackExport {
     private static final int BLOCKS_PER_CHUNK = 256;
 
@@ -36,7 +39,7 @@ public final class PackExport {
     }
 
     /**
-     * Adds the contents of a card that an organization may read.
+     * Adds a card with the content of the given changes and their attachments to the pack.
      *
      * @param fetch writes the bytes of an attachment into a file
      */

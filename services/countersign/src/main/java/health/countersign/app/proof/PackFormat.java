@@ -21,7 +21,7 @@ final class PackFormat {
     static final String KIND = "countersign-pack";
     static final long VERSION = 1;
 
-    /** The version of a pack with proofs that a chain's validators committed the transactions. */
+    /** The format version of a pack that includes proofs that the ledger's nodes committed its transactions. */
     static final long VERSION_WITH_PROOFS = 2;
 
     /** The version of a pack with attachment files, with or without proofs. */
@@ -52,7 +52,7 @@ final class PackFormat {
     /** The maximum length of a line with a block or a transaction proof, in bytes. */
     static final int MAX_PROOF_LENGTH = 4 << 20;
 
-    /** The maximum length of a content line, in bytes. */
+    /** The maximum length of a line with the content of one change, in bytes. */
     static final int MAX_CONTENT_LENGTH = 32 << 20;
 
     static final JsonLimits PROOF_LIMITS = JsonLimits.ofBytes(MAX_PROOF_LENGTH);

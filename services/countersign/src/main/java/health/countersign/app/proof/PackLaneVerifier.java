@@ -30,8 +30,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Verifies one lane of a pack from its genesis to its last line, and collects the valid changes of the pack's cards.
- * Stops at a break in the chain or at an unsupported transaction, because nothing after it can be verified.
+ * Verifies the transactions of one lane of a pack in order, and collects the valid changes of the pack's cards. It
+ * stops at a transaction that is unsupported or does not follow its predecessor, because nothing after that can be
+ * verified.
  */
 final class PackLaneVerifier {
     private static final LedgerViolation UNREADABLE = new LedgerViolation(
@@ -50,8 +51,8 @@ final class PackLaneVerifier {
     /**
      * Creates a verifier for one lane.
      *
-     * @param id the lane's id, as listed in the annex
-     * @param selectedOnly whether to report only flaws that concern the given cards
+     * @param id the lane's id, as listed in the consortium file
+     * @param selectedOnly whether to report only errors that concern the given cards
      */
     PackLaneVerifier(int lane, String id, LedgerVerifier verifier, Set<CardId> cards, boolean selectedOnly) {
         this.lane = lane;

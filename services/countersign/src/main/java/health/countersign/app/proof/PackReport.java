@@ -11,8 +11,8 @@ import java.util.Optional;
 /**
  * The result of verifying a whole pack.
  *
- * @param ledger empty if the consortium names no chain, in which case nothing proves that ledger nodes committed the
- *     transactions
+ * @param ledger the result of verifying the ledger blocks. It is empty if the consortium specifies no Tendermint chain;
+ *     nothing then proves that ledger nodes committed the transactions.
  */
 public record PackReport(
         ConsortiumVerdict consortium,
@@ -32,7 +32,10 @@ public record PackReport(
                 && cards.stream().allMatch(CardVerdict::isValid);
     }
 
-    /** Returns the text report. The independent verifier prints exactly the same lines. */
+    /**
+     * Returns the text report. The standalone verifier, {@code infra/verify/Verify.java}, must print exactly the same
+     * lines.
+     */
     public List<String> lines() {
         List<String> lines = new ArrayList<>(consortium.lines());
         amendments.forEach(amendment -> lines.add(amendment.line()));

@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Verifies a pack using only its own data and, optionally, a consortium that the caller trusts.
+ * Verifies a pack offline. Optionally, it also compares the pack's consortium file with one that the caller trusts.
  *
- * @param only the single card to verify, if any; flaws of other cards are then ignored
+ * @param only the single card to verify, if any; errors in other cards are then ignored
  */
 public record PackVerifier(Pack pack, SignatureVerifier signatures, Optional<CardId> only) {
     /**
@@ -80,8 +80,8 @@ public record PackVerifier(Pack pack, SignatureVerifier signatures, Optional<Car
     }
 
     /**
-     * Reads lane 0 only to collect its amendments. They are needed to verify the other lanes and the blocks of lane 0
-     * itself.
+     * Makes a first pass over lane 0 to discover all epochs. Their keys and policies are needed to verify the other
+     * lanes and the ledger blocks.
      */
     private void findEpochs(Consortium consortium, LedgerVerifier verifier) throws IOException {
         try (PackLines lines = pack.lane(0);
@@ -89,12 +89,15 @@ public record PackVerifier(Pack pack, SignatureVerifier signatures, Optional<Car
             new PackLaneVerifier(0, consortium.lanes().get(0), verifier, Set.of(), true)
                     .verify(lines, Optional.empty(), proofs, () -> {});
         } catch (MalformedPackException truncated) {
-            // The error is reported later if lane 0 itself is verified. Other lanes are verified as far as the
-            // amendments read so far allow.
+            // Ignore the error here; it is reported if lane 0 is verified later. The other lanes are verified with the
+            // epochs found so far.
         }
     }
 
-    /** Verifies the blocks. This happens before the lanes, because one block can hold transactions of several lanes. */
+    /**
+     * Verifies the pack's ledger blocks. This happens before the lanes are verified, because one block can hold
+     * transactions of several lanes.
+     */
     private Optional<PackBlockVerifier> verifyBlocks(Epoch latest) throws IOException {
         Optional<PackBlockVerifier> blocks = latest.chain().map(chain -> new PackBlockVerifier(latest, signatures));
         if (blocks.isPresent()) {

@@ -30,7 +30,10 @@ import org.apache.commons.io.file.PathUtils;
 
 /** Writes a pack atomically. Its parts are first collected in temporary files next to the target. */
 public final class PackWriter implements AutoCloseable {
-    /** The earliest timestamp that a ZIP file supports. A fixed timestamp makes packs with equal contents identical. */
+    /**
+     * The timestamp of every ZIP entry: the earliest that the format supports. A fixed value makes packs with equal
+     * contents identical.
+     */
     private static final LocalDateTime FIXED_TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
 
     private static final byte[] ZIP_MAGIC = {'P', 'K', 3, 4};
@@ -72,7 +75,7 @@ public final class PackWriter implements AutoCloseable {
         proofs.add(openFile(PackFormat.BLOCKS));
     }
 
-    /** Appends the next block, which must be higher than the preceding ones. */
+    /** Appends a ledger block. Blocks must be added in ascending order of height. */
     public void add(BlockProof block) throws IOException {
         writeLine(proofs.get(lanes.size()), CanonicalJson.bytes(block.tree()));
     }
@@ -89,14 +92,14 @@ public final class PackWriter implements AutoCloseable {
         }
     }
 
-    /** Appends the next content of a card that has been opened. */
+    /** Appends the content of one change to a card. Call {@link #open} for the card first. */
     public void add(CardId card, DisclosedContent content) throws IOException {
         writeLine(cards.get(card), CanonicalJson.bytes(content.tree()));
     }
 
     /**
-     * Returns the file to which the caller must write an attachment of an opened card, or empty if the attachment was
-     * already added.
+     * Returns the file to which the caller must write an attachment, or empty if the attachment was already added. Call
+     * {@link #open} for the card first.
      */
     public Optional<Path> attachment(CardId card, Digest plain) {
         return Optional.of(PackFormat.attachment(card, plain))

@@ -19,10 +19,15 @@ final class FileDecoder {
     private static final Charset UTF_32 = Charset.forName("UTF-32");
     private static final Charset WINDOWS = Charset.forName("windows-1252");
 
-    /** The characters that have the same byte in the Western and Central European code pages. */
+    /**
+     * A regex for the non-ASCII characters that the Western and Central European Windows code pages encode identically.
+     */
     private static final String UNAMBIGUOUS = "[§°±µÁÂÄÇÉËÍÎÓÔÖÚÜßáâäçéëíîóôöúü]";
 
-    /** A longer run of non-ASCII bytes indicates a non-Latin alphabet. */
+    /**
+     * The maximum number of consecutive non-ASCII bytes in Windows-1252 text. A longer run indicates a non-Latin
+     * alphabet.
+     */
     private static final int MAX_NON_ASCII_RUN = 2;
 
     private FileDecoder() {}
@@ -86,7 +91,7 @@ final class FileDecoder {
             return plain.toString().getBytes(StandardCharsets.UTF_8);
         } catch (CharacterCodingException damaged) {
             throw new UndecodableFileException(
-                    "the file starts in the %s encoding, but contains bytes that are invalid in that encoding"
+                    ("the file appears to be encoded in %s, but contains bytes that are invalid in that" + " encoding; save the file as UTF-8")
                             .formatted(charset));
         }
     }
@@ -105,7 +110,7 @@ final class FileDecoder {
     }
 
     /**
-     * Decodes text that is not UTF-8 as Windows-1252, but only if the related code pages would decode it identically.
+     * Converts Windows-1252 text to UTF-8. Fails if a byte could be a different character in another Windows code page.
      */
     private static byte[] decodeWindows(byte[] raw) throws UndecodableFileException {
         int run = 0;

@@ -65,8 +65,8 @@ final class FileParser {
     }
 
     /**
-     * Returns the offset at which the whitespace ends if {@code space} is true, or else the offset at which the line
-     * ends.
+     * Scans forward from {@code from} and returns the offset where the scan stops. If {@code space} is true, it skips
+     * whitespace. Otherwise it skips to the end of the line.
      */
     private int end(int from, boolean space) {
         int end = from;
@@ -81,8 +81,8 @@ final class FileParser {
     }
 
     /**
-     * Returns whether each line is a separate document. A file with several lines qualifies if its first line is a
-     * complete document. It also qualifies if it has an NDJSON extension, unless the whole text is a single document.
+     * Returns whether the file is NDJSON, with one JSON document per line. A multi-line file qualifies if its first
+     * line is a complete document. It also qualifies if it has an NDJSON extension and is not one single document.
      */
     private boolean isNdjson(int begin) {
         int end = end(begin, false);
@@ -250,8 +250,8 @@ final class FileParser {
         }
 
         /**
-         * Returns whether the object is a bundle. An object with entries but no type also counts as one. Entries alone
-         * do not suffice if it has a type, because a List has entries too.
+         * Returns whether the JSON object is a FHIR Bundle. An object without a {@code resourceType} also qualifies if
+         * it has an {@code entry} array. Other types never do, although a List has entries too.
          */
         boolean isBundle() {
             return type.equals("Bundle") || (type.isEmpty() && entriesTo > 0);

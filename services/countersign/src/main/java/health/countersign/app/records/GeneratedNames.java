@@ -37,8 +37,8 @@ final class GeneratedNames {
     }
 
     /**
-     * Returns the digest of all entries in a file. Patients without an id can be identical although they are different
-     * people, so the rest of their files distinguishes them.
+     * Returns a digest of all entries in a file. It distinguishes different patients whose Patient resources are
+     * identical and have no id.
      */
     private String fileDigest(String name) {
         return fileDigests.computeIfAbsent(

@@ -11,15 +11,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One resource as it appears in an input file.
+ * One FHIR resource as it appears in an input file.
  *
- * @param position its zero-based position in the file
+ * @param position the resource's zero-based position in the file
  * @param fullUrl its fullUrl in the bundle, or {@code ""} if it has none
- * @param standalone whether it is outside any bundle
- * @param searches the search URLs that find it, such as {@code Patient?identifier=system|value}; a Patient also has one
- *     by id and birth date
- * @param references its distinct reference strings
- * @param subjects the references that name its patient, including references by identifier
+ * @param standalone whether the resource is outside any bundle
+ * @param searches the search URLs that match the resource, such as {@code Patient?identifier=system|value}; a Patient
+ *     also has one by id and birth date
+ * @param references the distinct references that the resource contains
+ * @param subjects the references to the resource's patient, including references by identifier
  * @param body the bytes of the resource as they appear in the file
  */
 public record SourceEntry(
@@ -125,8 +125,8 @@ public record SourceEntry(
     }
 
     /**
-     * Describes the entry for the user by its position, which also works without an id: {@code entry 2 of results.json,
-     * Observation/123}.
+     * Describes the entry by its position in its file, such as {@code entry 2 of results.json, Observation/123}. This
+     * also identifies an entry that has no id.
      */
     public String describePosition() {
         return "entry %d of %s, %s".formatted(position + 1, file, name());

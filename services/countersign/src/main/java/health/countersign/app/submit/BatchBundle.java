@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A FHIR batch Bundle of entries that are sent together. All entries have the same author and come from the same
- * source, so their ids are unique.
+ * A FHIR batch Bundle of entries that are sent together. One organization submits all of them. They come from the same
+ * source system, so their ids are unique.
  */
 final class BatchBundle {
     private static final int MAX_ENTRIES = 5_000;
@@ -94,8 +94,7 @@ final class BatchBundle {
     }
 
     /**
-     * Returns the resource's bytes from its file, with those references rewritten that would not resolve in this
-     * Bundle.
+     * Returns the resource's bytes from its input file. References that would not resolve in this Bundle are rewritten.
      */
     private byte[] resource(PendingWrite each, Map<SourceResource, StoredLocation> locations) {
         byte[] body = each.entry().body().array();

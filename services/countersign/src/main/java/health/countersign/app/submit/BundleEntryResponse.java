@@ -40,7 +40,10 @@ record BundleEntryResponse(JsonObject entry) {
         return codes().contains("unchanged") ? State.EXISTING : State.COMMITTED;
     }
 
-    /** Returns the type and id under which all services know the entry. */
+    /**
+     * Returns the stored resource's {@code Type/id} from the response's location. This id is valid at every
+     * organization's FHIR server.
+     */
     Optional<String> name() {
         Matcher location = LOCATION.matcher(location());
         return location.matches() ? Optional.of(location.group(1)) : Optional.empty();

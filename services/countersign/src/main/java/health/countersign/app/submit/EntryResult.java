@@ -3,10 +3,10 @@ package health.countersign.app.submit;
 import health.countersign.app.records.SourceEntry;
 
 /**
- * The outcome of submitting an entry.
+ * The outcome of submitting one FHIR resource.
  *
- * @param change the change that contains the entry, or an empty string if there is none
- * @param reason the entry's type and the reason why it is not on a card or was stored under another id; may be empty
+ * @param change the id of the change that contains the resource, or an empty string if there is none
+ * @param reason the resource type, followed by why the resource was not stored or was given another id; may be empty
  */
 public record EntryResult(SourceEntry entry, State state, String change, String reason) {
     /**
@@ -18,7 +18,7 @@ public record EntryResult(SourceEntry entry, State state, String change, String 
         EXISTING,
         COMMITTED,
         UNDECIDED,
-        /** The entry's patient cannot be determined, or cards do not support its type. */
+        /** The entry was skipped, because its patient cannot be determined or its resource type is not supported. */
         LEFT_OUT,
         REFUSED
     }

@@ -81,14 +81,14 @@ final class GroupSubmission {
                                 each,
                                 failed.get(patient).state(),
                                 "",
-                                "the Patient that it refers to was not stored on a card");
+                                "this entry was not stored, because its Patient could not be stored");
                     });
         }
     }
 
     /**
-     * Builds the next Bundle from the entries that are ready, together with the entries of the same author that they
-     * reference.
+     * Builds the next Bundle from the unsent entries of one submitting organization. An entry is deferred if it
+     * references a resource that must first be sent in another Bundle.
      */
     private BatchBundle nextBundle() {
         PendingWrite first = waiting.iterator().next();
@@ -116,8 +116,8 @@ final class GroupSubmission {
     }
 
     /**
-     * Waits until the author has received the other organizations' changes, because only then can it reference their
-     * entries.
+     * Waits until the submitting organization has received the changes that this import sent through other
+     * organizations. Only then can its entries reference their resources.
      */
     private Future<Void> awaitOthersChanges(OrganizationId author) {
         List<Future<String>> lookups = changes.entrySet().stream()

@@ -25,7 +25,10 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Sends the entries of files to the organizations that write them. Several patient groups are sent concurrently. */
+/**
+ * One bulk import of FHIR files. It sends each entry through an organization that may write the entry's section.
+ * Unrelated patients are sent concurrently.
+ */
 public final class ImportRun {
     private static final int WAIT_SECONDS = 20;
 
@@ -71,11 +74,11 @@ public final class ImportRun {
      * The outcome of an import.
      *
      * @param results one result for each entry
-     * @param repeated the number of additional entries that were skipped because the files hold the same or a later
-     *     version
+     * @param repeated the number of entries that were skipped because the input files also contain an identical or
+     *     newer version
      * @param cards the card of each Patient
      * @param possibleDuplicates the new Patients that may already have another card
-     * @param nanos the duration of each Bundle, in nanoseconds
+     * @param nanos the time taken to send each Bundle, in nanoseconds
      */
     public record Result(
             List<EntryResult> results,
@@ -148,7 +151,7 @@ public final class ImportRun {
                         .count();
     }
 
-    /** Returns the card of a change, once the given organization knows the change's final outcome. */
+    /** Waits until the given organization reports the change as final, and returns the id of the change's card. */
     Future<String> awaitCard(OrganizationId organization, String change) {
         return retry.send(
                         () -> services.apply(organization)

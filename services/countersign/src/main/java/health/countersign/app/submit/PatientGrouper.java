@@ -80,8 +80,8 @@ final class PatientGrouper {
     }
 
     /**
-     * Returns the keys that put resources in the same group: a Patient's identifiers, and subject references that do
-     * not resolve within the files.
+     * Returns a resource's grouping keys; resources that share a key are sent together. The keys are a Patient's
+     * identifiers, and any subject references that do not resolve within the input files.
      */
     private static Set<String> keys(SourceResource item) {
         Set<String> keys = new HashSet<>();
@@ -109,7 +109,8 @@ final class PatientGrouper {
             }
         }
         groups.values().forEach(placed::addAll);
-        // An unreferenced resource may belong to the only patient in its file.
+        // Assign the remaining resources, which no patient's data references. If their file has exactly one patient
+        // group, they join it.
         Map<String, Set<SourceResource>> rest = new LinkedHashMap<>();
         items.stream().filter(item -> !placed.contains(item)).forEach(item -> {
             String file = item.latest().file();

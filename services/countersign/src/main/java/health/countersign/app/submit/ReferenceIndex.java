@@ -39,8 +39,8 @@ final class ReferenceIndex {
     }
 
     /**
-     * Finds the folders whose files use the same id for different resources. The standalone resources of any other
-     * folder are treated as one export.
+     * Finds the folders in which two files use the same id for different resources. In all other folders, the files are
+     * treated as one export and can reference each other by id.
      */
     private void findConflictingFolders(List<SourceEntry> entries) {
         Map<String, SourceEntry> first = new HashMap<>();
@@ -94,7 +94,8 @@ final class ReferenceIndex {
     }
 
     /**
-     * Records the server that a file associates with an id. The id may belong to an entry whose own server is unknown.
+     * Records which FHIR server a reference's {@code Type/id} belongs to, according to the file that contains the
+     * reference. The referenced entry may not state its own server.
      */
     private void recordServer(SourceEntry from, String text) {
         Matcher address = ADDRESS.matcher(text);

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 /** A resource of the source system, with all of its versions in the input files, oldest first. */
 final class SourceResource {
     /**
-     * The scope in which the id is unique: a server, a file or a folder of related files. Empty if the id is a UUID.
+     * The namespace in which the resource's id is unique: a server, a file or a folder of related files. Empty if the
+     * id is a UUID.
      */
     final String scope;
 
@@ -38,8 +39,8 @@ final class SourceResource {
     }
 
     /**
-     * Returns whether the id is local to a file or folder. Other files may reuse such an id, so it identifies the
-     * resource only together with its patient and topic.
+     * Returns whether the resource's id is unique only within its file or folder. Other files may reuse such an id, so
+     * matching across files must also compare the patient and the code.
      */
     boolean hasFileScopedId() {
         return !scope.isEmpty() && !scope.startsWith("http") && !latest().id().isEmpty();
@@ -56,8 +57,9 @@ final class SourceResource {
     }
 
     /**
-     * Returns the versions to send: the earlier ones that have {@code meta.lastUpdated}, followed by the latest.
-     * Services use that timestamp to recognize versions that are not new.
+     * Returns the versions of the resource to send, oldest first. The latest version is always included. Earlier
+     * versions are included only if they have {@code meta.lastUpdated}, which servers need to recognize outdated
+     * versions.
      */
     List<SourceEntry> versionsToSend() {
         Stream<SourceEntry> earlier = versions.subList(0, versions.size() - 1).stream()

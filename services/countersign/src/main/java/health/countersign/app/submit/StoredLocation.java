@@ -12,11 +12,11 @@ import java.util.Optional;
  */
 record StoredLocation(CardId card, String type, String id) {
     /**
-     * Returns the location of an entry from the response of the organization that wrote it.
+     * Derives where an entry was stored from the FHIR server's response.
      *
-     * @param name the type and id under which that organization's FHIR server knows the entry; this is the id on the
-     *     card, unless another entry already used it
-     * @param sent the id in the file
+     * @param name the {@code Type/id} in the response; the server derives a new id if another entry already uses the
+     *     one on the card
+     * @param sent the entry's id in the input file
      */
     static StoredLocation of(CardId card, String type, String name, String sent) {
         String id = name.substring(type.length() + 1);
@@ -25,8 +25,8 @@ record StoredLocation(CardId card, String type, String id) {
     }
 
     /**
-     * Returns the reference to use for this entry on the given card. A Patient always gets its global id, from which
-     * every service can determine the card.
+     * Returns the FHIR reference with which a resource on the given card refers to this entry. A reference to a Patient
+     * always uses a globally unique id, from which any server can determine the card.
      */
     String referenceFrom(Optional<CardId> other) {
         boolean local =

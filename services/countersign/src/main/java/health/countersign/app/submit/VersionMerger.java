@@ -15,9 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Merges the versions of a resource that appear in several exports, such as nightly files. It uses the same rule as the
- * services: the same id, patient and code. If the versions were sent separately, each reimport would treat the older
- * one as a revert.
+ * Merges the versions of a resource that appear in several exports, such as nightly files. Like the servers, it matches
+ * versions by id, patient and code. Without merging, each reimport would look like a revert to the older version.
  */
 final class VersionMerger {
     private final Map<String, List<SourceResource>> byName = new HashMap<>();
@@ -58,8 +57,8 @@ final class VersionMerger {
     }
 
     /**
-     * Returns whether two resources are about the same patients. Resources without a subject could be about anyone, so
-     * they match only for shared types such as Practitioner.
+     * Returns whether two resources are about the same patients. Two resources without a subject match only if their
+     * type is not patient-specific, such as Practitioner.
      */
     private boolean hasSameSubjects(SourceResource other, SourceResource item) {
         Set<Object> people = subjects(item);

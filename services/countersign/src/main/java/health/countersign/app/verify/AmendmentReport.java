@@ -12,10 +12,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The membership changes of an amendment that lane 0 has entered.
+ * The membership changes in one amendment (a new version of the consortium agreement) that has taken effect on lane 0.
  *
  * @param version the consortium version that the amendment introduced
- * @param newKeys the remaining members that rotated a key
+ * @param newKeys the continuing members that rotated a key
  */
 public record AmendmentReport(
         long version,
@@ -29,7 +29,9 @@ public record AmendmentReport(
         newKeys = List.copyOf(newKeys);
     }
 
-    /** Returns a report for each amendment that led to the given epoch, in order. */
+    /**
+     * Returns the membership changes of each consortium version after the first, up to the given epoch, oldest first.
+     */
     public static List<AmendmentReport> upTo(Epoch latest) {
         List<Epoch> all = latest.all();
         return IntStream.range(1, all.size())

@@ -16,10 +16,10 @@ public record BlockScanner(Ledger ledger) {
     private static final int IN_FLIGHT = 16;
 
     /**
-     * The range of heights that contains a consortium's blocks.
+     * The range of block heights that contains a consortium's transactions.
      *
-     * @param first the lowest height of any lane's genesis
-     * @param last the highest height of any lane's current head
+     * @param first the lowest height of any lane's first transaction
+     * @param last the highest height of any lane's latest transaction
      */
     public record Range(long first, long last) {
         public long blocks() {

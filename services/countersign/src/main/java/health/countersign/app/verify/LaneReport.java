@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The result of verifying one lane: its size and its flaws.
+ * The result of verifying one lane: its size and the errors found.
  *
- * @param transactions the number of transactions, including the genesis
+ * @param transactions the number of transactions, including the first (genesis) transaction
  * @param changes the number of valid changes
  */
 public record LaneReport(int lane, long transactions, long changes, List<Violation> flaws) {
@@ -22,10 +22,10 @@ public record LaneReport(int lane, long transactions, long changes, List<Violati
     }
 
     /**
-     * An invalid transaction or change.
+     * A verification error in a transaction or in one of its changes.
      *
      * @param transaction the transaction's id, or an empty string if the transaction is missing or unreadable
-     * @param change the invalid change, or empty if the flaw concerns the whole transaction
+     * @param change the invalid change, or empty if the error concerns the whole transaction
      */
     public record Violation(String transaction, long seq, Optional<String> change, String code, String sentence) {
         /** Returns the line for the text report. */
@@ -61,7 +61,7 @@ public record LaneReport(int lane, long transactions, long changes, List<Violati
         return new LaneReport(verdict.lane(), verdict.transactions().size(), verdict.validChangeCount(), flaws);
     }
 
-    /** Returns the flaws of one transaction and of its changes. */
+    /** Returns the verification errors of one transaction and of its changes. */
     public static List<Violation> flaws(TransactionVerdict tx) {
         List<Violation> flaws = new ArrayList<>();
         tx.violation().ifPresent(violation -> flaws.add(flaw(tx, Optional.empty(), violation)));
@@ -83,7 +83,7 @@ public record LaneReport(int lane, long transactions, long changes, List<Violati
         return new Violation(tx.transaction(), tx.seq(), change, violation.code(), violation.description());
     }
 
-    /** Returns the text report: one summary line and one line per flaw. */
+    /** Returns the text report: one summary line and one line per verification error. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("lane %d: %s, %,d transactions, %,d changes"

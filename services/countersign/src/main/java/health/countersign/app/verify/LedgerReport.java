@@ -8,7 +8,8 @@ import java.util.Map;
 /**
  * The result of verifying all lanes on a ledger.
  *
- * @param foreign the ids of transactions in the same blocks that belong to no lane; anyone can write such transactions
+ * @param foreign the ids of transactions that were found in the scanned blocks but belong to no lane; anyone can write
+ *     such transactions
  */
 public record LedgerReport(List<LaneReport> lanes, List<String> foreign, List<AmendmentReport> amendments) {
     public LedgerReport {
@@ -21,7 +22,7 @@ public record LedgerReport(List<LaneReport> lanes, List<String> foreign, List<Am
         return lanes.stream().allMatch(LaneReport::isValid);
     }
 
-    /** Returns the flaws of all lanes. */
+    /** Returns the verification errors of all lanes. */
     public List<LaneReport.Violation> flaws() {
         return lanes.stream().flatMap(lane -> lane.flaws().stream()).toList();
     }

@@ -24,8 +24,8 @@ public record LedgerVerification(Vertx vertx, Consortium consortium, Ledger ledg
     public record Stage(String name, long done, long total) {}
 
     /**
-     * Reads all blocks and verifies the lanes on worker threads. Lane 0 comes first, because it determines the
-     * amendments. The other lanes are then verified in parallel.
+     * Reads all ledger blocks and verifies the lanes on worker threads. Lane 0 is verified first, because it determines
+     * the epochs. The other lanes are then verified in parallel.
      */
     public Future<LedgerReport> run(Consumer<Stage> progress) {
         List<String> lanes = consortium.lanes();

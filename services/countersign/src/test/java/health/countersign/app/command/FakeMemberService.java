@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A fake for the services of all members. It receives amendments and enters each one as soon as it has enough
- * signatures.
+ * A fake server that stands in for every member's service. It collects signatures on amendments to the consortium
+ * agreement, and applies each amendment once it has enough.
  */
 public final class FakeMemberService implements AutoCloseable {
     /** Response bodies that override the normal ones, by path. An empty body results in status 404. */

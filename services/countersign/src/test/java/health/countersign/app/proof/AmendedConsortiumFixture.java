@@ -24,8 +24,8 @@ import health.countersign.ledger.Transaction;
 import java.util.List;
 
 /**
- * A consortium that goes through amendments, with one open card whose parties are the founders. Tests that forge data
- * have access to all keys.
+ * A test consortium whose members and keys change over several epochs. It has one card, whose parties are the founding
+ * members. Tests that forge data have access to all keys.
  */
 final class AmendedConsortiumFixture {
     static final TestEpoch THIRD = SECOND.next(SECOND.amend()
@@ -42,15 +42,15 @@ final class AmendedConsortiumFixture {
     /** Lane 0. */
     final TestLane first = new TestLane(FIRST, 0);
 
-    /** The lane of the card. */
+    /** Lane 1, which contains the test card's changes. */
     final TestLane lane = new TestLane(FIRST, 1).add(FIRST.endorsed(opening));
 
-    /** Advances both lanes to version 2. */
+    /** Advances both lanes to consortium version 2. */
     AmendedConsortiumFixture enterSecond() {
         return enter(SECOND.amendment());
     }
 
-    /** Advances both lanes through version 2 to version 3. */
+    /** Advances both lanes through consortium version 2 to version 3. */
     AmendedConsortiumFixture enterThird() {
         return enterSecond().enter(THIRD.amendment());
     }
@@ -62,8 +62,8 @@ final class AmendedConsortiumFixture {
     }
 
     /**
-     * Builds a history with changes in each version, including one that stayed pending across two epochs and a handover
-     * to the new member.
+     * Adds changes to the card in each consortium version. One change stays pending across two epochs, and another
+     * makes the newly joined member a party of the card.
      */
     AmendedConsortiumFixture withHistory() {
         enterSecond().lane.add(addition(SECOND, HOSPITAL_B), addition(SECOND, CLINIC));
@@ -76,7 +76,7 @@ final class AmendedConsortiumFixture {
         return this;
     }
 
-    /** Returns a change to the card that is endorsed with the keys of the given epoch. */
+    /** Returns a change to the test card, with approvals that are signed with the keys of the given epoch. */
     EndorsedChange addition(TestEpoch epoch, OrganizationId author) {
         return epoch.endorsed(epoch.addition(card, Parties.ALL, author));
     }

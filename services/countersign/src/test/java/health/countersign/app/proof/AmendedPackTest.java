@@ -40,7 +40,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that both verifiers produce identical output for packs of an amended consortium. */
+/**
+ * Tests packs of a consortium whose members or keys have changed. The CLI verifier and the standalone verifier must
+ * produce identical output.
+ */
 @Tag("campaign")
 class AmendedPackTest {
     @TempDir
@@ -130,8 +133,8 @@ class AmendedPackTest {
     }
 
     /**
-     * Lane 0 has five transactions, for which versions 1, 1, 2, 3 and 4 are in force. Version 3 lists the new
-     * validator.
+     * Checks that the ledger may switch its Tendermint validators one consortium version early or late. The five
+     * transactions of lane 0 fall in versions 1, 1, 2, 3 and 4. Version 3 lists the new validator.
      */
     @ParameterizedTest
     @CsvSource({"0, 5", "1, 1", "2, 0", "3, 0", "4, 0", "5, 1"})
@@ -170,8 +173,8 @@ class AmendedPackTest {
     }
 
     /**
-     * The corrupted batches are correctly sealed, so that the test compares how the verifiers parse amendments and
-     * sequence numbers, not how they check signatures.
+     * Checks that the CLI verifier and the standalone verifier report the same errors for corrupted batches. The
+     * batches are correctly sealed, so the test compares parsing, not signature checks.
      */
     @Test
     void bothVerifiersAgreeOnEachCorruptedValue() throws Exception {

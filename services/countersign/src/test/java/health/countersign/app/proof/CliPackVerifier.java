@@ -6,7 +6,10 @@ import health.countersign.domain.CardId;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Runs {@code countersign verify --pack} with the same interface as the independent verifier. */
+/**
+ * Runs {@code countersign verify --pack} and returns its output in the same form as {@link IndependentVerifier}, so
+ * that tests can compare the two.
+ */
 public final class CliPackVerifier {
     private CliPackVerifier() {}
 

@@ -28,7 +28,10 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** A way in which members who sign any batch could misuse an amendment, with the codes of all resulting flaws. */
+/**
+ * A test case in which dishonest members seal an invalid change to the consortium agreement. It lists the error codes
+ * that verification must report.
+ */
 record EpochTampering(String name, List<String> codes, Consumer<AmendedConsortiumFixture> forge) {
     private static final String[] WITH_UNKNOWN_FEATURE = Stream.concat(
                     ProtocolFeature.supportedNames().stream(), Stream.of("unheard-of"))

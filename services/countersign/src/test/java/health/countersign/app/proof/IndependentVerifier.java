@@ -56,8 +56,8 @@ public record IndependentVerifier(Method run) {
     }
 
     /**
-     * Verifies a pack with both verifiers and returns the output. Asserts that their outputs are identical and have the
-     * given exit code.
+     * Verifies a pack with the CLI verifier and the standalone verifier, and returns the output. Asserts that both
+     * print the same lines and end with the given exit code.
      */
     List<String> verifyWithBoth(int exit, Path pack, Path... trusted) throws ReflectiveOperationException {
         VerifierOutput output = verifyWithBoth(pack, trusted);

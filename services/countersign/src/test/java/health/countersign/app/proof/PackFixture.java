@@ -161,7 +161,7 @@ public final class PackFixture {
         return new Proposal(header, members.key(signer, "approval").sign(Proposal.signedBytes(header)));
     }
 
-    /** Returns an approval in one organization's name, signed with a key that may belong to another organization. */
+    /** Returns an approval that claims to come from {@code name} but is signed with the key of {@code signer}. */
     Approval approval(Proposal proposal, OrganizationId name, OrganizationId signer) {
         Header header = proposal.header();
         Basis basis = members.consortium().document().reads(name, header.section()) ? Basis.CONTENT : Basis.HEADER;
@@ -184,8 +184,8 @@ public final class PackFixture {
     // ---- lanes and packs --------------------------------------------------------------------------------------------
 
     /**
-     * Returns the lane with one batch for each given change. The changes are not validated, because three dishonest
-     * members can seal anything.
+     * Returns a lane's transactions, with one sealed batch for each given change. The changes are not validated, which
+     * simulates three dishonest members that seal anything.
      */
     public List<Transaction> sealed(EndorsedChange... changes) {
         List<Transaction> chain = new ArrayList<>(List.of(members.genesis(LANE)));
@@ -195,7 +195,10 @@ public final class PackFixture {
         return chain;
     }
 
-    /** Returns the next transaction of the lane, with the given change and late refusals. */
+    /**
+     * Returns the lane's next sealed transaction. It contains the given change, and refusals that arrived after their
+     * own changes were batched.
+     */
     Transaction next(List<Transaction> chain, EndorsedChange change, Refusal... late) {
         String head = chain.get(chain.size() - 1).id();
         Batch batch = new Batch(
@@ -207,7 +210,10 @@ public final class PackFixture {
                 INSURER);
     }
 
-    /** Returns the files of a pack that has the given chain as its lane and includes the given contents. */
+    /**
+     * Returns the files of a pack with the given transactions in the test card's lane, and with the given change
+     * contents.
+     */
     PackFiles pack(List<Transaction> chain, DisclosedContent... disclosed) {
         PackFiles files = new PackFiles();
         files.put("consortium.json", CanonicalJson.bytes(members.consortium().tree()));

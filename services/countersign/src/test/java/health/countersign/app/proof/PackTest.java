@@ -73,7 +73,10 @@ class PackTest {
         assertThat(lines).contains("NOT VERIFIED").anyMatch(line -> line.contains(tampering.code() + ", "));
     }
 
-    /** With only two parties, the insurer is the only possible endorser, and it cannot read the medical section. */
+    /**
+     * Checks that a change is invalid if none of its approvers can read its content. The card has two parties, so only
+     * the insurer can approve, and it cannot read the medical section.
+     */
     @Test
     void rejectsEndorsementWithoutAnyReaderOfTheContent() throws Exception {
         PackFixture small = new PackFixture(
@@ -90,7 +93,10 @@ class PackTest {
         assertThat(independent.verifyWithBoth(ExitCode.NO, unread)).anyMatch(line -> line.contains("quorum, "));
     }
 
-    /** Tampering with other cards never invalidates the requested card, and tampering with that card always does. */
+    /**
+     * Checks {@code verify --card}: tampering with the selected card fails verification, but tampering with other cards
+     * does not.
+     */
     @ParameterizedTest
     @CsvSource({"a card not open, 0", "too few approvals, 1", "a transaction dropped, 1", "a leaf changed, 1"})
     void singleCardVerdictDependsOnlyOnThatCard(String tampering, int exit) throws Exception {
@@ -112,7 +118,10 @@ class PackTest {
         assertThat(verifyWithBoth(shorter, ExitCode.OK)).contains("verified");
     }
 
-    /** An exporter can omit inconvenient content, but cannot hide the omission. */
+    /**
+     * Checks that verification reports changes whose content was left out of the pack. An exporter can omit content,
+     * but cannot hide the omission.
+     */
     @Test
     void reportsOmittedContent() throws Exception {
         PackFiles fewer = fixture.pack(
@@ -146,7 +155,8 @@ class PackTest {
     }
 
     /**
-     * Editors, Git and copying can change a file's whitespace, which does not affect the data that the members signed.
+     * Checks that both pack verifiers accept a consortium file with different whitespace. Editors and Git can reformat
+     * the file without altering the signed data.
      */
     @ParameterizedTest
     @ValueSource(strings = {"%s\n", "%s\r\n", "\n  %s"})
@@ -172,8 +182,8 @@ class PackTest {
     }
 
     /**
-     * Returns two exit codes: for a valid pack checked against this consortium file, and for a pack that contains the
-     * file. An invalid file is a usage error in the first case.
+     * Verifies two packs and returns both exit codes. The first run uses the given text as the trusted consortium file,
+     * where an invalid file is a usage error. The second run embeds the text in the pack.
      */
     private static List<Integer> exitCodesWith(String consortium) throws Exception {
         Path file = Files.writeString(directory.resolve("edited.json"), consortium);
@@ -238,7 +248,10 @@ class PackTest {
         assertThat(IndependentVerifier.launch(bad).exit()).isEqualTo(ExitCode.NO);
     }
 
-    /** Auditors have no Kafka libraries, and the classes of all commands are loaded regardless of which one runs. */
+    /**
+     * Checks that a pack can be verified without the Kafka libraries, which auditors do not have. This could break
+     * easily, because all command classes are loaded on every run.
+     */
     @Test
     void verifyingNeedsNoKafka() throws Exception {
         Path good = fixture.validPack().write(directory.resolve("good.zip"));

@@ -33,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests both verifiers on real blocks from four validators, which {@code ProvenPackIT} recorded, and on tampered copies
- * of them.
+ * Tests the CLI verifier and the standalone verifier on real ledger blocks and on tampered copies. {@code ProvenPackIT}
+ * recorded the blocks from four Tendermint nodes.
  */
 @Tag("campaign")
 class ProvenPackTest {
@@ -57,7 +57,7 @@ class ProvenPackTest {
         }
     }
 
-    /** A way to tamper with the pack, and the flaw code that the verifiers must report for it. */
+    /** A way to tamper with the pack, and the error code that verification must report for it. */
     private record Forgery(String code, String name, Consumer<PackFiles> forge) {
         @Override
         public String toString() {
@@ -266,7 +266,7 @@ class ProvenPackTest {
         Collections.swap(votes(block), 0, 1);
     }
 
-    /** Removes votes until the given number of the four is missing, counting those that were already missing. */
+    /** Removes Tendermint validator votes from the block until {@code missing} of its four votes are absent. */
     private static void dropVotes(Map<String, Object> block, int missing) {
         List<Object> votes = votes(block);
         for (int i = 0; Collections.frequency(votes, null) < missing; i++) {

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A way to tamper with a pack, and the flaw code that the verifiers must report for it. */
+/** A way to tamper with a pack, and the error code that verification must report for it. */
 record Tampering(String name, String code, Function<PackFixture, PackFiles> forge) {
     static final List<Tampering> ALL = List.of(
             new Tampering(
@@ -186,7 +186,10 @@ record Tampering(String name, String code, Function<PackFixture, PackFiles> forg
         return new DisclosedContent(content.change(), leaves);
     }
 
-    /** Changes one character of the encoded fulfillment, which alters bits of a signature. */
+    /**
+     * Corrupts a seal in the given transaction line by changing one character of the BigchainDB {@code fulfillment}
+     * field, which holds the signatures.
+     */
     private static void flipSeal(List<String> lines, int index) {
         String line = lines.get(index);
         int at = line.indexOf("\"fulfillment\":\"") + 150;

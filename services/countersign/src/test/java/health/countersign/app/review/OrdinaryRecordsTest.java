@@ -140,8 +140,8 @@ class OrdinaryRecordsTest {
     }
 
     /**
-     * Returns the patient that an example is about. Reads it from the folder if it is there, and otherwise builds a
-     * minimal one from the example.
+     * Returns the Patient that a FHIR example resource refers to. Reads the Patient from the examples folder if
+     * possible, and otherwise builds a minimal one.
      */
     private static JsonNode person(JsonNode resource, Path folder) throws IOException {
         String name = EntrySummary.of(resource).patient();
@@ -159,7 +159,10 @@ class OrdinaryRecordsTest {
         return patient.put("id", name.isEmpty() ? "somebody" : name.substring(name.indexOf('/') + 1));
     }
 
-    /** Returns the encounters that a claim bills. Without them, the claim would be for care that never happened. */
+    /**
+     * Creates minimal Encounters for the visits that a claim references. Without them, the review rules would treat the
+     * claim as billing care that never happened.
+     */
     private static List<JsonNode> billedVisits(JsonNode resource, JsonNode person) {
         return CareCitations.requiredBy(resource)
                 .map(FoundReference::reference)

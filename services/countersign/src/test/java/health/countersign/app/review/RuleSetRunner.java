@@ -45,7 +45,7 @@ final class RuleSetRunner {
         return codes(resource, ReviewVerdict::refusals);
     }
 
-    /** Returns the codes of the remarks that at least one reviewer makes. */
+    /** Returns the codes of the remarks (non-blocking warnings) that at least one reviewer makes about the resource. */
     Set<String> remarks(JsonNode resource) {
         return codes(resource, ReviewVerdict::remarks);
     }
@@ -77,7 +77,10 @@ final class RuleSetRunner {
         return Optional.of(ruleSet.review(InMemoryCardState.change(entry, touches, citations(entry)), state));
     }
 
-    /** Returns citations of the care entries on the card that a claim references. */
+    /**
+     * Returns a citation (proof that an entry was committed) for each clinical entry on the card that the claim
+     * references.
+     */
     private List<CitedEntry> citations(CardEntry claim) {
         return CareCitations.requiredBy(claim.resource())
                 .flatMap(found ->

@@ -81,7 +81,10 @@ class ReplayTest {
         groups.forEach(this::replayPerson);
     }
 
-    /** Reviews one change for each entry of a patient, after the entries that it references. */
+    /**
+     * Runs one patient's entries through the review rules, each as its own change. An entry is reviewed after the
+     * entries that it references.
+     */
     private void replayPerson(List<SourceResource> items) {
         CardId card = CardId.random();
         Map<String, InMemoryCardState> states = new LinkedHashMap<>();

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
  * The result of one attempt to deliver a message.
  *
  * @param state delivered, waiting or refused
- * @param reason an explanation for the person who reviews undelivered messages; it may name the patient and is never
+ * @param reason an explanation for the operator who reviews undelivered messages; it may name the patient and is never
  *     logged
- * @param entries the versions that were written or already existed, as {@code Type/id/_history/change}
+ * @param entries the FHIR resource versions that were written or already existed, as {@code Type/id/_history/change}
  * @param codes the error codes of the gateway or of the FHIR server's issues, such as {@code transaction-divided}
- * @param blocking whether later messages about the same patient must wait for this one
+ * @param blocking whether subsequent messages about the same patient must wait for this one
  */
 public record DeliveryResult(
         MessageState state, String reason, List<String> entries, Set<String> codes, boolean blocking) {
@@ -34,30 +34,38 @@ public record DeliveryResult(
     }
 
     /**
-     * Returns a waiting outcome. The message may succeed later unchanged, so it is retried with exponential backoff.
+     * Returns the result for a message that cannot be delivered yet. It may succeed unchanged, so it is retried with
+     * exponential backoff.
      */
     public static DeliveryResult waiting(String reason) {
         return new DeliveryResult(MessageState.WAITING, reason, List.of(), Set.of());
     }
 
-    /** Returns a waiting outcome with an error code. */
+    /**
+     * Returns the result for a message that cannot be delivered yet and will be retried, with the reason's error codes.
+     */
     public static DeliveryResult waiting(Reason reason) {
         return new DeliveryResult(MessageState.WAITING, reason.text(), List.of(), reason.codes());
     }
 
-    /** Returns a refused outcome. A person must correct the message. */
+    /**
+     * Returns the result for a message that was refused. It is not retried until an operator corrects or resends it.
+     */
     public static DeliveryResult refused(String reason) {
         return new DeliveryResult(MessageState.REFUSED, reason, List.of(), Set.of());
     }
 
-    /** Returns this outcome, changed so that later messages may overtake the message if it was refused. */
+    /**
+     * Returns a copy of a refused result that does not hold back subsequent messages about the same patient. Any other
+     * result is returned unchanged.
+     */
     public DeliveryResult nonBlocking() {
         return state == MessageState.REFUSED ? new DeliveryResult(state, reason, entries, codes, false) : this;
     }
 
     /**
-     * Runs the next step unless this outcome is blocking. The result has the entries of both steps, and it is delivered
-     * only if both steps were.
+     * Runs the next delivery step, unless this result blocks further work for the patient. The combined result lists
+     * the resources of both steps, and counts as delivered only if both were.
      */
     public Future<DeliveryResult> then(Supplier<Future<DeliveryResult>> next) {
         if (blocking) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Delivers the journal's messages when they are due, and erases old ones. Confined to one event loop. */
+/** Delivers the gateway's stored messages when they are due, and erases old ones. Confined to one event loop. */
 public final class DeliveryScheduler {
     private static final Backoff BACKOFF_SECONDS = Backoff.doubling(1, 1 << 20);
     private static final Duration MAX_OUTAGE_BACKOFF = Duration.ofSeconds(10);
@@ -45,7 +45,10 @@ public final class DeliveryScheduler {
     private boolean polling;
     private boolean pollAgain;
 
-    /** Set after the service or the disk has failed. No delivery starts until the next tick. */
+    /**
+     * Whether deliveries are paused until the next timer tick, because the organization's service or the disk has
+     * failed.
+     */
     private boolean paused;
 
     private boolean stopped = true;
@@ -70,7 +73,7 @@ public final class DeliveryScheduler {
         Stream.of(MessageState.values()).filter(MessageState::isBlocking).forEach(state -> {
             counts.put(state, new AtomicLong());
             Gauge.builder("countersign.gateway.messages", counts.get(state), AtomicLong::get)
-                    .description("messages in the journal that have not been delivered")
+                    .description("messages that the gateway has stored but not yet delivered")
                     .tag("state", state.wire())
                     .register(platform.metrics());
         });
@@ -99,7 +102,8 @@ public final class DeliveryScheduler {
         } else if (!stopped && !paused && inFlight.size() < settings.parallel()) {
             polling = true;
             pollAgain = false;
-            // A delivery that finishes during the journal query may still appear in its result.
+            // Remember the running deliveries, because one that finishes during the query below may still be returned
+            // as due.
             Set<String> busy = Set.copyOf(inFlight.keySet());
             journal.due(saturatedFormats(), settings.parallel()).onComplete(due -> {
                 if (due.succeeded() && !stopped) {
@@ -205,7 +209,7 @@ public final class DeliveryScheduler {
         if (outcome.state() == MessageState.REFUSED) {
             LOG.atWarn()
                     .addKeyValue("message", message.id())
-                    .log("a message was refused; see GET /v1/messages for the reason");
+                    .log("the gateway could not deliver a message and will not retry it;" + " see GET /v1/messages for the reason");
         }
         Duration backoff = min(Duration.ofSeconds(BACKOFF_SECONDS.delay(message.tries())), maxBackoff);
         return journal.recordAttempt(
@@ -228,7 +232,7 @@ public final class DeliveryScheduler {
 
     private void logJournalFailure(Throwable failure) {
         if (!stopped) {
-            LOG.atError().setCause(failure).log("failed to access the journal");
+            LOG.atError().setCause(failure).log("failed to access the gateway's message store (journal)");
         }
     }
 }

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The organization's own FHIR server, as message formats use it. Call it on the event loop. Futures fail with {@link
- * UnavailableException} while the server is unavailable or rejects the gateway's token.
+ * The organization's own FHIR server, to which the gateway writes translated messages. Call it on the event loop.
+ * Futures fail with {@link UnavailableException} while the server is unavailable or rejects the gateway's token.
  */
 public interface FhirServer {
     /** A JSON mapper that preserves the precision of decimals: 7.20 stays 7.20. */
@@ -38,12 +38,15 @@ public interface FhirServer {
     Future<Optional<ObjectNode>> read(String path);
 
     /**
-     * Sends a batch or transaction Bundle. The result is delivered if every entry is committed, refused with the
-     * server's reasons if any entry is refused, and waiting otherwise.
+     * Sends a batch or transaction Bundle. The result's state is {@code DELIVERED} if every entry is committed, {@code
+     * REFUSED} (with the server's reasons) if any entry is refused, and {@code WAITING} otherwise.
      */
     Future<DeliveryResult> write(ObjectNode bundle);
 
-    /** Returns a client whose writes declare a new registration, so that an erased patient is accepted again. */
+    /**
+     * Returns a client whose writes are marked as a new patient registration. The server then accepts a patient whose
+     * data was erased earlier.
+     */
     FhirServer forNewRegistration();
 
     /** Returns the escaped {@code system|value} token for searching by identifier or code. */

@@ -23,12 +23,15 @@ final class FhirServerClient implements FhirServer {
     private static final int MAX_REFUSAL_LENGTH = 2_000;
 
     /**
-     * How many times a Bundle is sent while other organizations are still deciding. Resending the same bytes waits for
-     * the same changes.
+     * The maximum number of times that a Bundle is sent while other organizations are still reviewing its changes.
+     * Resending is safe: it only waits for the same changes again.
      */
     private static final int MAX_SENDS = 3;
 
-    /** Issue codes for a conflict with a concurrent change. The message is then translated again and retried. */
+    /**
+     * The OperationOutcome issue codes that signal a conflict with a concurrent change. On such a code, the gateway
+     * translates its message again and retries.
+     */
     private static final Set<String> CONFLICT_CODES = Set.of("stale", "under-way", "base-missing");
 
     private final MemberServiceConnection service;
@@ -74,7 +77,7 @@ final class FhirServerClient implements FhirServer {
             throw new UnavailableException(
                     "The search for " + type + " resources exceeds the limit of " + MAX_FOUND + " results.");
         }
-        // Paging links start with the server's public URL, which the gateway may be unable to reach.
+        // Follow only the query of the paging link, because the gateway may be unable to reach the public URL in it.
         return page.path("link")
                 .valueStream()
                 .filter(link -> link.path("relation").asText().equals("next"))

@@ -52,15 +52,18 @@ public final class MemberServiceConnection {
     }
 
     /**
-     * Returns a FHIR client for one message. The reason of each change includes the message's control numbers, so that
-     * a trace can find it.
+     * Returns a FHIR client for writing one message. It puts the message's control numbers in the reason text of each
+     * change, so that {@code GET /v1/trace} can find the change by them.
      */
     FhirServer fhir(JournalEntry message) {
         return new FhirServerClient(
                 this, message.numbers().isEmpty() ? "" : "Message " + String.join(", ", message.numbers()));
     }
 
-    /** Returns the reports of the changes that the service's trace endpoint finds for the given string. */
+    /**
+     * Calls {@code GET /v1/trace} to search for changes by a string, such as a change id. Returns the status reports of
+     * the matching changes.
+     */
     public Future<ObjectNode> trace(String text) {
         return get("/v1/trace/" + urlEncode(text)).map(Reply::body);
     }

@@ -18,9 +18,9 @@ public interface MessageFormat {
     }
 
     /**
-     * Parses bytes that a sender sent or a person corrected. It runs on a worker thread, makes no remote calls and
-     * never throws. Errors are reported in the acknowledgment and in the {@link IncomingMessage#rejection} of the
-     * message, which is still stored.
+     * Parses a payload that a sender transmitted or an operator corrected. It runs on a worker thread, makes no remote
+     * calls and never throws. An invalid message is still stored; its error is reported in the acknowledgment and in
+     * {@link IncomingMessage#rejection}.
      */
     ParseResult read(Buffer sent);
 

@@ -36,7 +36,10 @@ public record MessageReceiver(Vertx vertx, Journal journal, List<MessageFormat> 
         return vertx.executeBlocking(() -> format.read(sent), false);
     }
 
-    /** Queues a message again, optionally corrected. Empty if it has been delivered or erased in the meantime. */
+    /**
+     * Queues a stored message for another delivery attempt, optionally with corrected content. Returns empty if it has
+     * been delivered or erased in the meantime.
+     */
     public Future<Optional<JournalEntry>> resend(
             JournalEntry message, Optional<IncomingMessage> correction, String by) {
         return scheduler.exclusively(message.id(), () -> journal.resend(message.id(), correction, by));

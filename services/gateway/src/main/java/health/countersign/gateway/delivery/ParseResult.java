@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The result of parsing the bytes that a sender sent.
+ * The result of parsing a received payload.
  *
  * @param messages the messages to store, in order; empty if there is nothing worth storing
- * @param acknowledgment builds the acknowledgment from one journal entry per message. It is called once they are on
- *     disk. If it depends on no other changing state, the same bytes always get the same acknowledgment.
+ * @param acknowledgment builds the acknowledgment from the stored entry of each message, once all are on disk. It
+ *     should use no other changing state, so that a resent payload gets the same acknowledgment.
  */
 public record ParseResult(List<IncomingMessage> messages, Function<List<JournalEntry>, Buffer> acknowledgment) {
     public ParseResult {

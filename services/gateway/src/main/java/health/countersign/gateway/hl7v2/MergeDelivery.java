@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 record MergeDelivery(FhirServer fhir, PatientUpdate surviving, PatientUpdate former, String organization) {
 
     /**
-     * Delivers the merge. A refused merge does not block later messages, because each patient can still be found by
-     * their own identifier.
+     * Delivers the patient merge. A refused merge does not block subsequent messages, because each patient can still be
+     * found by their own identifier.
      */
     Future<DeliveryResult> run() {
         PatientDelivery survivor = new PatientDelivery(fhir, surviving, organization);
@@ -31,7 +31,10 @@ record MergeDelivery(FhirServer fhir, PatientUpdate surviving, PatientUpdate for
                 .map(DeliveryResult::nonBlocking);
     }
 
-    /** Merges the patients. If the former patient is unknown, only their identifier is recorded on the survivor. */
+    /**
+     * Merges the two patients. If the patient being replaced (MRG) is not stored, only their identifier is recorded on
+     * the surviving patient.
+     */
     private Future<DeliveryResult> merge(
             PatientDelivery survivor, Optional<ObjectNode> target, Optional<ObjectNode> old) {
         if (old.isEmpty() || old.map(MergeDelivery::id).equals(target.map(MergeDelivery::id))) {
@@ -47,7 +50,7 @@ record MergeDelivery(FhirServer fhir, PatientUpdate surviving, PatientUpdate for
                                 .compose(match -> match.patient()
                                         .map(patient -> join(patient, old.get()))
                                         .orElseGet(() -> Future.succeededFuture(DeliveryResult.waiting(
-                                                "The surviving patient of the merge cannot be found yet."))))));
+                                                "The merge is waiting, because the surviving patient" + " (PID) was just created and cannot be found yet."))))));
     }
 
     private Future<DeliveryResult> join(ObjectNode target, ObjectNode old) {
@@ -62,7 +65,10 @@ record MergeDelivery(FhirServer fhir, PatientUpdate surviving, PatientUpdate for
         return fhir.write(next.bundle("batch"));
     }
 
-    /** Adds a literal reference to the link to the other patient, because an identifier alone does not link cards. */
+    /**
+     * Adds a literal reference ({@code Patient/id}) to the Patient.link that names the other patient, because an
+     * identifier alone does not link cards.
+     */
     private static ObjectNode withLinkTo(ObjectNode patient, PatientUpdate other, String id) {
         JsonNode identifier = other.lookupIdentifiers().get(0);
         patient.path("link")

@@ -26,7 +26,10 @@ import org.slf4j.LoggerFactory;
 public final class MllpServer {
     private static final int MAX_CONNECTIONS = 500;
 
-    /** Limits the memory for partially received frames on all connections together, in frames of the maximum size. */
+    /**
+     * The memory limit for partially received frames on all connections together, as a multiple of the maximum frame
+     * size.
+     */
     private static final int FRAMES_IN_MEMORY = 8;
 
     /**
@@ -109,9 +112,9 @@ public final class MllpServer {
             LOG.atError()
                     .addKeyValue("endpoint", format.name())
                     .setCause(failure)
-                    .log("failed to store a message in the journal");
+                    .log("failed to store a received HL7 v2 message on disk");
             return format.rejectUnstored(
-                    frame.content(), "The gateway cannot write to its journal. Resend the message later.");
+                    frame.content(), "The gateway could not store the message. Resend it later.");
         });
     }
 

@@ -24,8 +24,8 @@ record PatientDelivery(FhirServer fhir, PatientUpdate subject, String organizati
     private static final int IDS_PER_SEARCH = 100;
 
     /**
-     * Delivers the update. A message that may be about another person is refused without blocking later messages for
-     * the stored patient.
+     * Writes the message's data for this patient. If the stored Patient with its identifier may be someone else, the
+     * message is refused. That refusal does not block subsequent messages for the stored patient.
      */
     Future<DeliveryResult> run() {
         return find().compose(match -> match.conflict()
@@ -79,8 +79,9 @@ record PatientDelivery(FhirServer fhir, PatientUpdate subject, String organizati
     }
 
     /**
-     * Delivers the clinical content of a message whose demographic update was refused, provided that the patient is
-     * certain without the update. The message stays refused, so that a person sees the update that is missing.
+     * Writes only the clinical content of a message whose Patient update was refused. It does so only if the message
+     * clearly matches the stored Patient as it is. The message stays marked as refused, so that an operator notices the
+     * missing update.
      */
     private Future<DeliveryResult> withoutUpdate(ObjectNode patient, List<ObjectNode> stored, String cause) {
         DeliveryResult refusal = DeliveryResult.refused(
@@ -94,7 +95,10 @@ record PatientDelivery(FhirServer fhir, PatientUpdate subject, String organizati
                 : Future.succeededFuture(refusal);
     }
 
-    /** Finds the patient's stored resources that the entries may update. A billing office does not read encounters. */
+    /**
+     * Searches for the patient's stored resources that the message may update. A billing office skips the search by
+     * identifier, because it may not read Encounters.
+     */
     private Future<List<ObjectNode>> findStored(String patient) {
         Map<List<String>, Set<String>> wanted = new LinkedHashMap<>();
         for (ResourceUpdate entry : subject.entries()) {

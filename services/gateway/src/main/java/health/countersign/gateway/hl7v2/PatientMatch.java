@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The stored Patient that a message is about. If both components are empty, the patient is new.
+ * The stored Patient that an HL7 v2 message is about. If both fields are empty, the patient is new.
  *
- * @param conflict the reason why a person must review the message before it is filed under any patient
+ * @param conflict the reason why an operator must review the message before it is filed under any patient
  */
 record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     private static final String PLACEHOLDER = """
@@ -60,8 +60,8 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     }
 
     /**
-     * Selects among the Patients that have the first identifier. If any of them conflicts with the message, only one
-     * with the same name is accepted.
+     * Selects among the Patients that have the message's first identifier. If the demographics of any of them
+     * contradict the message, only a Patient with the same name as in the message is accepted.
      */
     private static PatientMatch byFirstIdentifier(PatientUpdate update, List<ObjectNode> addressed) {
         ObjectNode sent = update.patient().create();
@@ -88,8 +88,8 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     }
 
     /**
-     * Selects a Patient by a secondary identifier. A Patient with a different value in the first identifier's system is
-     * a different registration.
+     * Selects a Patient by one of the message's secondary identifiers. It skips a Patient that has another value in the
+     * system of the message's first identifier, because that is a separate registration.
      */
     private static PatientMatch byOtherIdentifier(PatientUpdate update, List<ObjectNode> candidates) {
         ObjectNode sent = update.patient().create();
@@ -111,8 +111,8 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
     }
 
     /**
-     * Selects by demographics when the message has only placeholder identifiers. Earlier releases registered patients
-     * under placeholders, and their messages are still delivered.
+     * Selects a Patient by demographics when the message has only placeholder identifiers, such as 000000000. This lets
+     * messages still reach the patients that earlier releases registered under such identifiers.
      */
     private static PatientMatch byDemographics(PatientUpdate update, List<ObjectNode> addressed) {
         ObjectNode sent = update.patient().create();
@@ -127,6 +127,6 @@ record PatientMatch(Optional<ObjectNode> patient, Optional<String> conflict) {
         String discrepancies = decision.describeDiscrepancies();
         return MISMATCH.formatted(
                 token(update.lookupIdentifiers().get(0)),
-                discrepancies.isEmpty() ? "Several people may share this identifier." : discrepancies);
+                discrepancies.isEmpty() ? "Several patients may share this identifier." : discrepancies);
     }
 }

@@ -17,15 +17,18 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Builds the Bundle with the next versions of a patient's resources after one message. The id of a new resource is
- * derived from the patient and the entry's key, so a redelivered message creates no duplicates.
+ * Builds the FHIR Bundle that applies one HL7 v2 message to a patient's resources. The id of a new resource is derived
+ * from the patient and from identifying fields of the message, so a redelivered message creates no duplicates.
  */
 final class UpdateBundleBuilder {
     private static final String TYPE = "resourceType";
     private static final String REFERENCE = "reference";
     private static final String TIME = "effectiveDateTime";
 
-    /** The rank of each result status. Statuses that are not listed have no rank. */
+    /**
+     * The progress rank of each lab result status; a higher rank is a more advanced status. Statuses that are not
+     * listed have no rank.
+     */
     private static final Map<String, Integer> STATUS_RANKS =
             Map.of("registered", 0, "partial", 1, "preliminary", 1, "final", 2, "amended", 3, "corrected", 3);
 
@@ -50,8 +53,9 @@ final class UpdateBundleBuilder {
     }
 
     /**
-     * Returns the candidate ids of an entry. The first is its own id. For an Observation, the id of the same test at
-     * its effective time and the id of the first such test follow.
+     * Returns the ids under which the updated resource may be stored. The first is derived from the update's key. An
+     * Observation has two more: one derived from the test and its effective time, and the id of that test's first
+     * occurrence.
      */
     static List<String> ids(String patient, ResourceUpdate entry) {
         String id = id(patient, entry.type(), entry.key());
@@ -73,7 +77,7 @@ final class UpdateBundleBuilder {
         written.add(path(resource));
     }
 
-    /** Adds an entry. The entries that it refers to must have been added before. */
+    /** Adds the update of one resource. The updates of the resources that it references must have been added first. */
     void add(ResourceUpdate entry) {
         List<ObjectNode> matches = current.values().stream()
                 .filter(resource -> !entry.identifiers().isEmpty()
@@ -104,8 +108,8 @@ final class UpdateBundleBuilder {
     }
 
     /**
-     * Chooses the id of an entry. A test that is repeated at another time is a new result, not a correction of the
-     * first.
+     * Chooses the id of the resource to write. A lab test that is repeated at another time gets its own id, because it
+     * is a new result and not a correction.
      */
     private String id(ResourceUpdate entry) {
         List<String> ids = ids(patient, entry);
@@ -128,8 +132,8 @@ final class UpdateBundleBuilder {
     }
 
     /**
-     * Returns whether an update is stale. Messages can arrive out of order, so a result never returns to an earlier
-     * status unless the update was issued later.
+     * Returns whether an update of a lab result is older than the stored version, since messages can arrive out of
+     * order. A result returns to an earlier status only if the update has a more recent {@code issued} time.
      */
     private static boolean isOutdated(ResourceUpdate entry, ObjectNode next, ObjectNode before) {
         if (!Set.of("Observation", "DiagnosticReport").contains(entry.type())
@@ -168,8 +172,8 @@ final class UpdateBundleBuilder {
     }
 
     /**
-     * Builds the Bundle. Each update has {@code ifMatch} with its base version, so that after a concurrent change the
-     * message is translated again.
+     * Builds the Bundle. Each update has {@code ifMatch} with the version that was read. A concurrent change therefore
+     * causes a conflict, and the gateway translates the message again.
      */
     ObjectNode bundle(String type) {
         ObjectNode bundle =

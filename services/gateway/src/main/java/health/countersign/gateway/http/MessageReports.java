@@ -9,7 +9,7 @@ import health.countersign.gateway.journal.JournalEntry;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Builds the API's JSON reports of journal messages. */
+/** Builds the JSON status reports that the gateway's API returns for stored HL7 v2 and X12 messages. */
 record MessageReports(Journal journal, MemberServiceConnection service) {
     private static final int MAX_CHANGES = 100;
 
@@ -25,7 +25,7 @@ record MessageReports(Journal journal, MemberServiceConnection service) {
                 .put("tries", message.tries())
                 .put("erased", message.details().isEmpty());
         message.details().ifPresent(details -> report.setAll((ObjectNode) FhirServer.JSON.valueToTree(details)));
-        report.remove("codes"); // The API reports them within the reason.
+        report.remove("codes"); // Omit the error codes, because the text of the reason already includes them.
         return journal.findBlocker(message).map(earlier -> {
             earlier.ifPresent(other -> report.put("heldBackBy", other.id()));
             return report;
@@ -43,7 +43,8 @@ record MessageReports(Journal journal, MemberServiceConnection service) {
     }
 
     /**
-     * Returns the reports of the messages, with the service's reports of their changes as far as the service responds.
+     * Returns the status reports of the messages, together with the status of the changes that they caused. A change is
+     * omitted if the request for its status fails.
      */
     Future<ObjectNode> withChanges(List<JournalEntry> messages, boolean all) {
         List<String> changes = messages.stream()

@@ -30,7 +30,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The routes through which the organization's staff and programs send, find, correct and erase messages. */
+/** The gateway's HTTP API for sending, finding, correcting and erasing HL7 v2 and X12 messages. */
 public record MessagesApi(
         OrganizationId self, Journal journal, MessageReceiver receiver, MemberServiceConnection service) {
     private static final String READ = "cards:read";
@@ -71,12 +71,12 @@ public record MessagesApi(
     private Future<ApiResponse> list(RoutingContext context) {
         String after = context.request().getParam("after", "0");
         if (!after.matches("\\d{1,18}")) {
-            throw Problems.malformed("'after' must be the journal position of a message (its 'place' field).");
+            throw Problems.malformed("'after' must be a whole number: the 'place' value of the last message on the previous page.");
         }
         Optional<String> name = Optional.ofNullable(context.request().getParam("number"));
         Optional<String> states = Optional.ofNullable(context.request().getParam("state"));
         if (name.isPresent() && states.isPresent()) {
-            throw Problems.malformed("Specify either 'number' or 'state', not both.");
+            throw Problems.malformed("Filter messages by either the 'number' or the 'state' parameter, not both.");
         }
         Future<List<JournalEntry>> found = name.isPresent()
                 ? journal.findByName(name.get(), Long.parseLong(after), PAGE)
@@ -144,8 +144,8 @@ public record MessagesApi(
     }
 
     /**
-     * Returns the correction to apply. A rejected message is parsed again even without a correction, because the
-     * settings may have changed.
+     * Returns the corrected message from the request body. If the body is empty, a rejected message is parsed again
+     * from its stored bytes, because the gateway's settings may have changed.
      */
     private Future<Optional<IncomingMessage>> correction(JournalEntry message, Buffer body) {
         if (body.length() > 0) {

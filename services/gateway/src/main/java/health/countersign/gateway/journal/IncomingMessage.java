@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One parsed message: the unit that is stored, delivered, refused and corrected.
+ * One parsed HL7 v2 message or X12 claim, which the gateway stores and delivers as a unit.
  *
- * @param content its bytes, which the format must parse again as exactly this one message. Identical bytes in the same
- *     format are the same message, which is stored and delivered once.
+ * @param content the message's bytes, which must parse again as exactly this one message. Identical bytes in the same
+ *     format are stored and delivered only once.
  * @param type the message type for display, such as {@code ORU^R01}; it must not identify a person
- * @param numbers the numbers by which it can be looked up, starting with its control number
- * @param patients the patients that it concerns, such as {@code system|number}; messages that share a patient are
- *     delivered in order
- * @param rejection why it cannot be delivered, if its acknowledgment reports that; it is still stored
+ * @param numbers the identifiers by which the message can be looked up, starting with its control number
+ * @param patients the identifiers of the message's patients, such as {@code system|number}; messages that share a
+ *     patient are delivered in order
+ * @param rejection the error that the acknowledgment reports to the sender, if any; a rejected message is still stored
  */
 public record IncomingMessage(
         Buffer content, String type, List<String> numbers, Set<String> patients, Optional<Reason> rejection) {

@@ -84,7 +84,7 @@ public final class Journal {
         return run(() -> messages.content(message, false));
     }
 
-    /** Returns the bytes of a message for a person to view, and records the access in the message's history. */
+    /** Returns the bytes of a message for a user to view, and records the access in the message's history. */
     public Future<Optional<Buffer>> contentForReader(String id, boolean original, String reader) {
         return write(() -> messages.find(id).flatMap(message -> {
             message.details().ifPresent(details -> messages.saveDetails(message, details.with(step("read", reader))));
@@ -101,16 +101,16 @@ public final class Journal {
     }
 
     /**
-     * Returns the messages after the given position that have this control number or concern this patient, oldest
-     * first.
+     * Returns the messages whose control number or patient identifier equals {@code name}, oldest first. Only messages
+     * after the journal position {@code after} are included.
      */
     public Future<List<JournalEntry>> findByName(String name, long after, int limit) {
         return run(() -> messages.findByName(name, after, limit));
     }
 
     /**
-     * Returns the messages that are due: their backoff has elapsed, and no earlier message about the same patient
-     * blocks them.
+     * Returns the messages that are ready for a delivery attempt. A message is ready once its retry delay has elapsed
+     * and no earlier message about the same patient blocks it.
      */
     public Future<List<JournalEntry>> due(List<String> exceptFormats, int limit) {
         String condition =
@@ -121,7 +121,7 @@ public final class Journal {
                 Stream.concat(Stream.of(clock.millis()), exceptFormats.stream()).toArray()));
     }
 
-    /** Returns the oldest message that blocks this one. */
+    /** Returns the oldest undelivered message about the same patient that the given message must wait for. */
     public Future<Optional<JournalEntry>> findBlocker(JournalEntry message) {
         return run(() ->
                 messages
@@ -212,7 +212,10 @@ public final class Journal {
                         .get(0));
     }
 
-    /** Returns the note stored under the given name, such as how far a feed has sent. */
+    /**
+     * Returns the bookkeeping value stored under the given name, such as the position up to which an outbound feed has
+     * sent its messages.
+     */
     public Future<Optional<String>> note(String name) {
         return run(() -> file.query("SELECT value FROM notes WHERE name = ?", row -> row.getBytes(1), name).stream()
                 .findFirst()
@@ -220,8 +223,8 @@ public final class Journal {
     }
 
     /**
-     * Stores a note indefinitely, replacing any with the same name. Neither name nor text may contain personal data,
-     * because erasure does not cover notes.
+     * Stores a bookkeeping value indefinitely, replacing any with the same name. The name and the text must not contain
+     * personal data, because these values are never erased.
      */
     public Future<Void> note(String name, String text) {
         return write(() -> {

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A message in the journal, without its bytes.
+ * The metadata and delivery state of a message that the gateway has stored.
  *
- * @param position its position in the order of arrival, from 1; never reused
- * @param id 32 hexadecimal digits, derived from its bytes
- * @param received when its bytes first arrived
- * @param tries the number of delivery attempts since it arrived or was resent
- * @param details empty once it is erased
+ * @param position the message's position in the order of arrival, from 1; never reused
+ * @param id 32 hexadecimal digits, derived from the message's bytes
+ * @param received when the message first arrived
+ * @param tries the number of delivery attempts since the message arrived or was resent
+ * @param details the attributes that may contain personal data; empty once the message is erased
  */
 public record JournalEntry(
         long position,
@@ -23,7 +23,7 @@ public record JournalEntry(
         int tries,
         Optional<MessageDetails> details) {
 
-    /** Returns its control numbers, or an empty list once it is erased. */
+    /** Returns the message's control numbers, or an empty list once the message is erased. */
     public List<String> numbers() {
         return details.map(MessageDetails::numbers).orElse(List.of());
     }

@@ -98,8 +98,8 @@ final class JournalFile {
     }
 
     /**
-     * Truncates the write-ahead log. Deleted data is overwritten in the database file, but remains in that log until
-     * then.
+     * Truncates SQLite's write-ahead log, which would otherwise retain data that has been deleted from the database
+     * file.
      */
     void scrub() {
         update("PRAGMA wal_checkpoint(TRUNCATE)");

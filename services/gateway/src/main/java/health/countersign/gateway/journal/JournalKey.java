@@ -20,7 +20,7 @@ final class JournalKey {
         this.hashKey = mac(root, "names", new byte[0]);
     }
 
-    /** Returns a keyed hash, which only a holder of the key can compute. */
+    /** Returns a keyed hash (HMAC) of the bytes, which cannot be computed without the journal's secret key. */
     String hash(String kind, byte[] bytes) {
         return HexFormat.of().formatHex(mac(hashKey, kind, bytes), 0, NAME_BYTES);
     }

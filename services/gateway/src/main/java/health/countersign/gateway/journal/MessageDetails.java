@@ -7,12 +7,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The attributes of a journal message that may contain personal data and are therefore encrypted.
+ * The attributes of a stored message that may contain personal data and are therefore encrypted.
  *
  * @param reason why the message is waiting, or was refused or rejected; otherwise empty
  * @param codes the error codes of the reason. Journals of release 9781805c do not have this field
- * @param entries the versions that it wrote or that already existed, as {@code Type/id/_history/change}
- * @param history the last hundred times that someone read, corrected or resent it
+ * @param entries the FHIR resource versions that the message wrote or found already stored, as {@code
+ *     Type/id/_history/change}
+ * @param history the last hundred times that a user read, corrected or resent the message
  */
 public record MessageDetails(
         String type,
@@ -49,7 +50,9 @@ public record MessageDetails(
                 history);
     }
 
-    /** Release 9781805c stored error codes only within the text. */
+    /**
+     * Extracts the error codes from a reason's text. Journals of release 9781805c did not store the codes separately.
+     */
     private static Set<String> legacyCodes(String reason) {
         return CODE_IN_REASON
                 .matcher(reason)

@@ -8,20 +8,26 @@ import java.util.stream.Stream;
 public enum MessageState {
     /** Stored, with no delivery attempt yet. */
     QUEUED,
-    /** Attempted, and will be retried automatically. */
+    /** A delivery attempt did not succeed, and the gateway will retry automatically. */
     WAITING,
-    /** Refused after it was acknowledged to its sender. A person must correct or discard it. */
+    /**
+     * The gateway acknowledged the message to its sender, but the delivery was then refused. A user must correct or
+     * discard the message.
+     */
     REFUSED,
-    /** Rejected on arrival, as its acknowledgment reported. It blocks no other messages. */
+    /**
+     * The gateway rejected the message on arrival and told the sender so in the acknowledgment. The message blocks no
+     * other messages.
+     */
     REJECTED,
-    /** All its entries are committed. */
+    /** All FHIR resources from the message are committed to the patient's card. */
     DELIVERED,
     /** Erased by a user before it was delivered. */
     DISCARDED;
 
     /**
-     * Returns whether later messages about the same patient wait for a message in this state, unless its delivery
-     * result is non-blocking.
+     * Returns whether a message in this state delays later messages about the same patient. A delivery attempt can
+     * waive this for an individual message.
      */
     public boolean isBlocking() {
         return this == QUEUED || this == WAITING || this == REFUSED;

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The database rows of messages, which it encrypts on writing and decrypts on reading. Not thread-safe. */
+/**
+ * Stores and loads the gateway's messages in SQLite, encrypting them on writing and decrypting them on reading. Not
+ * thread-safe.
+ */
 record MessageTables(JournalFile file, JournalKey key, InstantSource clock) {
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -31,7 +34,8 @@ record MessageTables(JournalFile file, JournalKey key, InstantSource clock) {
                     clock.millis());
         } else if (existing.get().state() == MessageState.REJECTED
                 && incoming.rejection().isEmpty()) {
-            // Changed settings or a later release accept the rejected message, so store it again at a new position.
+            // The message was rejected before, but new settings or a newer release accept it. Store it again at a new
+            // position.
             erase(existing.get());
             file.update("DELETE FROM messages WHERE id = ?", id);
             return store(format, incoming);
@@ -41,7 +45,10 @@ record MessageTables(JournalFile file, JournalKey key, InstantSource clock) {
         return saveContent(find(id).orElseThrow(), incoming, List.of());
     }
 
-    /** Stores a message's bytes or a correction. The first bytes are retained as the original. */
+    /**
+     * Stores a message's bytes, or replaces them with a corrected version. The bytes that first arrived are retained as
+     * the original.
+     */
     JournalEntry saveContent(JournalEntry message, IncomingMessage incoming, List<MessageDetails.Step> history) {
         file.update(
                 """

@@ -26,7 +26,10 @@ final class Claim837Mapper {
     static final String HL7 = "http://terminology.hl7.org/CodeSystem/";
     static final String OWN = "https://countersign.health/x12/";
 
-    /** Prefixes of a Claim's identifier systems. The id of the assigning party is appended. */
+    /**
+     * The prefixes of a Claim's identifier systems. The id of the organization that assigned the identifier is
+     * appended.
+     */
     static final String CLAIM_NUMBER = OWN + "claim/";
 
     static final String FILE_NUMBER = OWN + "interchange/";
@@ -71,8 +74,8 @@ final class Claim837Mapper {
     }
 
     /**
-     * Returns the dates of the visit that a line bills. An institutional claim bills one stay, and a professional claim
-     * one visit per service date.
+     * Returns the date range of the visit that a service line bills. An institutional claim uses its statement dates
+     * for all lines. A professional claim uses each line's service date.
      */
     static DateRange visitDates(Parsed837Claim source, Loop line) {
         DateRange days = source.isInstitutional()
@@ -142,7 +145,10 @@ final class Claim837Mapper {
                 .forEach(this::addCareTeamMember);
     }
 
-    /** Adds the provider to the care team if needed, and returns its sequence number there. */
+    /**
+     * Adds the provider to the Claim's care team unless it is already listed. Returns the provider's {@code
+     * careTeam.sequence}.
+     */
     private int addCareTeamMember(Segment name) {
         if (!team.contains(name)) {
             team.add(name);

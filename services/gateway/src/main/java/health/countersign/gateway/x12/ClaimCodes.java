@@ -122,9 +122,9 @@ record ClaimCodes(ObjectNode claim) {
     }
 
     /**
-     * Adds a supportingInfo entry.
+     * Adds a supportingInfo entry to the Claim.
      *
-     * @param category the segment or element of the 837 that it comes from
+     * @param category the segment or element of the 837 that the information comes from
      */
     private ObjectNode addInfo(String category) {
         return addSequenced("supportingInfo").set("category", concept(OWN + "information", category));

@@ -23,12 +23,15 @@ import java.util.stream.Stream;
 record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<IncomingMessage> messages) {
     static final int MAX_CLAIMS = 5_000;
 
-    /** The maximum total size of the claims, when each is stored with its own copy of its parent loops. */
+    /**
+     * The maximum total size of a file's claims, in bytes. Each claim is counted with its own copy of the provider,
+     * subscriber and patient segments.
+     */
     private static final int MAX_BYTES = 50_000_000;
 
     private static final int MAX_PROBLEMS = 20;
 
-    /** A functional group, which gets its own acknowledgments. */
+    /** An X12 functional group (GS to GE) with its transaction sets. Each group is acknowledged separately. */
     record FunctionalGroup(Interchange interchange, Group group, List<Batch> batches) {
         /**
          * Returns the group's errors, including those in claims that were not accepted, so that the sender can fix all
@@ -76,7 +79,7 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
         }
     }
 
-    /** Returns the single claim in a journal message. */
+    /** Parses a stored X12 message, which always contains exactly one claim, and returns that claim. */
     static Parsed837Claim singleClaim(Buffer content) {
         return claims(parts(content)).get(0);
     }
@@ -116,7 +119,7 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
             bytes += content.length();
             if (bytes > MAX_BYTES) {
                 throw X12Exception.unreadable(
-                        "The claims exceed the limit of 50 MB when each is stored with a copy of its parent loops.");
+                        "The file is too large: its claims exceed 50 MB once provider and subscriber" + " data is copied into each. Split the file.");
             }
             Stream<String> numbers = Stream.of(
                     claim.number(),
@@ -124,8 +127,8 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
                     claim.group().header().get(6),
                     claim.bht().get(3),
                     claim.claimLevel().first("REF", "D9").get(2));
-            // Claims never block each other, because the usual fix for a waiting claim is a new one with the same
-            // number.
+            // List no patients, so that claims never block each other. A sender usually fixes a waiting claim by
+            // sending a new one with the same claim number.
             messages.add(new IncomingMessage(
                     content,
                     claim.isInstitutional() ? "837I" : "837P",
@@ -141,8 +144,7 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Incomi
                 .or(() -> claim.interchange().isTest() && !settings.takeTests()
                         ? Optional.of(Reason.of(
                                 "test-file",
-                                "The claim is valid, but ISA15 is T (test)."
-                                        + " Resend it with P (production), or enable 'x12.take-tests'."))
+                                "The claim is valid but was not submitted, because the file is marked as" + " a test (ISA15 is T). Resend it with P (production), or enable the" + " gateway setting 'x12.take-tests'."))
                         : Optional.empty());
     }
 

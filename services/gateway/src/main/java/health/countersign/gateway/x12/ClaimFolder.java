@@ -30,14 +30,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Processes the files that appear in a folder's {@code in} directory, and writes all responses to its {@code out}
- * directory. An input file is deleted last. After a crash it is processed again, which is idempotent.
+ * Submits the X12 claim files that appear in a folder's {@code in} directory, and writes the responses to its {@code
+ * out} directory. An input file is deleted only after its responses are written. After a crash the file is processed
+ * again, which is idempotent.
  */
 public final class ClaimFolder {
     private static final long MAX_BYTES = 10_000_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /** The tolerated clock skew between the gateway and the service. */
+    /**
+     * The overlap between consecutive searches for payments. It allows for clock skew between the gateway and the FHIR
+     * server.
+     */
     private static final Duration OVERLAP = Duration.ofMinutes(10);
 
     private static final String CURSOR = "x12 remitted until";
@@ -200,7 +204,7 @@ public final class ClaimFolder {
         return Files.move(temporary, out.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Writes an 835 for each payment that does not have one yet. */
+    /** Writes X12 835 remittance files for the insurer payments that have not been reported in one yet. */
     private Future<?> remit() {
         Instant startedAt = intake.clock().instant();
         return intake.journal()

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Accepts claim files and looks up the insurers' claim responses, for both the API and the folder. Call it on the event
- * loop.
+ * Accepts X12 claim files and looks up the insurers' claim responses. The HTTP API and the watched claims folder both
+ * use it. Call it on the event loop.
  */
 public record ClaimIntake(
         Vertx vertx, OrganizationId self, X12Settings settings, Journal journal, FhirServer fhir, InstantSource clock) {
@@ -35,8 +35,8 @@ public record ClaimIntake(
     private static final int IDS_PER_SEARCH = 100;
 
     /**
-     * Stores the claims of a file, and reports their status once each has had a delivery attempt or the wait has
-     * elapsed.
+     * Stores the claims of a file and reports their status. It first waits, for at most {@code wait}, until each claim
+     * has had a delivery attempt.
      */
     Future<SubmissionReport> submit(Buffer sent, Duration wait) {
         Instant until = clock.instant().plus(wait);
@@ -68,7 +68,10 @@ public record ClaimIntake(
                 .compose(this::paymentsFor);
     }
 
-    /** Returns the payments for the claims with the given claim number or file number. */
+    /**
+     * Returns the payments for the claims with the given identifier: a claim number (CLM01) or the interchange control
+     * number of their file.
+     */
     Future<List<Payment>> paymentsFor(String number) {
         return fhir.search("Claim", Map.of("identifier", FhirSearchSupport.escape(number)))
                 .compose(claims -> paymentsFor(List.of(claims)));
@@ -103,8 +106,8 @@ public record ClaimIntake(
     }
 
     /**
-     * Returns the matching payments of the patients that the resources refer to. A person with two Patient resources is
-     * counted once.
+     * Loads the payments of the patients that the given resources refer to, and returns those that pass the filter.
+     * Each payment appears once, even if its patient has two Patient resources.
      */
     private Future<List<Payment>> payments(List<List<ObjectNode>> resources, Predicate<Payment> filter) {
         List<String> patients = resources.stream()

@@ -3,7 +3,7 @@ package health.countersign.gateway.x12;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Escaping and encoding for requests to the organization's service. */
+/** Escapes and URL-encodes values for search requests to the organization's service. */
 final class FhirSearchSupport {
     private FhirSearchSupport() {}
 

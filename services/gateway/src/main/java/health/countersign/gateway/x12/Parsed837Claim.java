@@ -41,10 +41,10 @@ record Parsed837Claim(
     private static final Map<String, Integer> LEVELS = Map.of("20", 0, "22", 1, "23", 2);
 
     /**
-     * A transaction set with its claims.
+     * An X12 transaction set with its claims.
      *
-     * @param claims the accepted claims; empty if the set or its group has envelope errors
-     * @param notAccepted the claims that could be parsed but were not accepted because of those errors
+     * @param claims the accepted claims; empty if the set or its functional group has envelope errors
+     * @param notAccepted the claims that could be parsed but were not accepted because of envelope errors
      */
     record Batch(
             TransactionSet set,
@@ -63,7 +63,7 @@ record Parsed837Claim(
             } else if (!guide.startsWith(PROFESSIONAL) && !guide.startsWith(INSTITUTIONAL)) {
                 errors.add(new EnvelopeError(
                         "I6",
-                        "The version is '%s', but only %s (837P) and %s (837I) are supported."
+                        ("The X12 version of the transaction set is '%s', but only %s (837P) and %s" + " (837I) are supported.")
                                 .formatted(guide, PROFESSIONAL, INSTITUTIONAL)));
             } else {
                 collect(
@@ -86,7 +86,7 @@ record Parsed837Claim(
         for (Loop level : in.set.body().split("HL")) {
             Optional<String> problem = hierarchyProblem(level, parents);
             if (problem.isPresent()) {
-                String message = "The HL at segment %d %s.".formatted(position, problem.get());
+                String message = "The hierarchical level (HL) at segment %d %s.".formatted(position, problem.get());
                 errors.add(new EnvelopeError("5", message, Segment.of("IK3", "HL", position, "2000", "7")));
                 return;
             }
@@ -109,7 +109,10 @@ record Parsed837Claim(
         }
     }
 
-    /** Returns the reason why a level does not fit under its parents, or empty if it does. */
+    /**
+     * Checks that an HL segment is correctly nested under its parent levels. Returns the error, or empty if the nesting
+     * is valid.
+     */
     private static Optional<String> hierarchyProblem(Loop level, List<Loop> parents) {
         Segment hl = level.first("HL");
         if (!LEVELS.containsKey(hl.get(3))) {
@@ -190,7 +193,10 @@ record Parsed837Claim(
                 .collect(Collectors.joining()));
     }
 
-    /** Returns an interchange that holds only this claim, with the control numbers of the original one. */
+    /**
+     * Returns an X12 interchange that contains only this claim. It keeps the control numbers of the interchange in
+     * which the claim arrived.
+     */
     byte[] toInterchange() {
         List<Segment> body = new ArrayList<>(set.body().before("HL").segments());
         boolean isDependent = !dependent.segments().isEmpty();

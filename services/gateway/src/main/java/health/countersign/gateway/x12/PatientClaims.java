@@ -61,8 +61,8 @@ record PatientClaims(List<ObjectNode> claims, List<ObjectNode> responses) {
     }
 
     /**
-     * Returns the claim that a response refers to. If several claims share the number, it is the only active one. Empty
-     * if there is not exactly one.
+     * Returns the claim that an insurer's response refers to. If several claims have the same claim number, only active
+     * ones are considered. Returns empty unless exactly one claim matches.
      */
     private Optional<ObjectNode> claimOf(JsonNode response) {
         JsonNode target = response.has("request") ? response.path("request") : response.path("claim");
@@ -83,10 +83,10 @@ record PatientClaims(List<ObjectNode> claims, List<ObjectNode> responses) {
     }
 
     /**
-     * Returns the claims that a replacement or a void may refer to. It matches by the payer's claim number, and
-     * otherwise by the provider's claim number and overlapping dates.
+     * Returns the earlier claims that a replacement claim or a void (cancellation) may refer to. It first matches by
+     * the payer's claim number. If none matches, it uses the provider's claim number and overlapping service dates.
      *
-     * @param later the replacement or the void
+     * @param later the replacement claim or the void
      */
     List<ObjectNode> priorClaims(JsonNode later, String payersNumber) {
         List<ObjectNode> own = claims.stream()

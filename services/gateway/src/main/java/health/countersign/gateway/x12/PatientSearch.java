@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the patient of a claim. An X12 identifier has no system, so the demographics must confirm it. */
+/**
+ * Finds the FHIR Patient that an X12 claim is about. X12 identifiers name no issuing system, so the patient's name,
+ * birth date and sex are used to confirm a match.
+ */
 final class PatientSearch {
     private static final Map<String, String> SEXES = Map.of("F", "female", "M", "male");
 
@@ -62,11 +65,11 @@ final class PatientSearch {
     }
 
     /**
-     * Returns the Patient resources of the person on the claim; several organizations may each have one. A Patient with
-     * the claim's full name is preferred, and then a match on the earliest of the claim's identifiers.
+     * Returns the Patient resources of the claim's patient; several organizations may each have one. A match on the
+     * full name is preferred. Ties are broken by the order of {@link #identifiers}.
      *
-     * @return a future that fails with an {@link X12Exception} if no Patient matches, or if Patients of different
-     *     people do
+     * @return a future that fails with an {@link X12Exception} if no Patient matches, or if the matches are different
+     *     people
      */
     static Future<List<MatchedPatient>> find(Parsed837Claim claim, FhirServer fhir) {
         ObjectNode claimed = claimedPatient(claim);
@@ -117,17 +120,20 @@ final class PatientSearch {
     private static X12Exception notFound(Parsed837Claim claim, List<Candidate> candidates) {
         String detail = candidates.stream()
                 .findFirst()
-                .map(other -> "The patient with the identifier %s does not match NM1 and DMG. %s"
+                .map(other -> ("The patient with the identifier %s does not match the claim's name (NM1) and" + " demographics (DMG). %s")
                                 .formatted(other.identifier(), other.decision().describeDiscrepancies())
                                 .strip()
                         + " Correct the claim, or ask the hospital to correct its record.")
                 .orElseGet(
-                        () -> "No patient has the identifier %s. Wait for the hospital's record, or correct the claim."
+                        () -> ("No patient has the identifier %s. Wait until the hospital has registered" + " the patient, or correct the claim.")
                                 .formatted(String.join(" or ", identifiers(claim))));
         return new X12Exception("patient-unknown", detail);
     }
 
-    /** Describes the dependent or, if there is none, the subscriber as a FHIR Patient. */
+    /**
+     * Builds a FHIR Patient from the claim's name, birth date and sex. It uses the insured's dependent if the claim has
+     * one, and otherwise the subscriber.
+     */
     private static ObjectNode claimedPatient(Parsed837Claim claim) {
         ObjectNode patient = FhirServer.JSON.createObjectNode();
         Segment name = claim.patientName();

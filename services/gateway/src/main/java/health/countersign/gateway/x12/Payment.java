@@ -26,8 +26,8 @@ record Payment(JsonNode patient, JsonNode claim, JsonNode response, BigDecimal p
     record Adjustment(String group, String reason, BigDecimal amount) {}
 
     /**
-     * Returns the payments in a claim's final responses. ClaimResponses are used if they yield any, and
-     * ExplanationOfBenefit resources otherwise.
+     * Returns the payments that insurers report in their final responses to a claim. It uses ClaimResponse resources
+     * first, and falls back to ExplanationOfBenefit resources if these report no payment.
      */
     static List<Payment> of(JsonNode patient, JsonNode claim, PatientClaims patientClaims) {
         for (String type : PatientClaims.RESPONSE_TYPES) {
@@ -96,7 +96,10 @@ record Payment(JsonNode patient, JsonNode claim, JsonNode response, BigDecimal p
                 .toList();
     }
 
-    /** Returns whether the response states a benefit for every item, and these add up to the amount paid. */
+    /**
+     * Returns whether the insurer's response states a benefit amount for every claim item, and these amounts add up to
+     * the amount paid.
+     */
     boolean isItemized() {
         List<Optional<BigDecimal>> benefits = claim.path("item")
                 .valueStream()
@@ -111,8 +114,8 @@ record Payment(JsonNode patient, JsonNode claim, JsonNode response, BigDecimal p
     }
 
     /**
-     * Returns the adjudications that explain why the whole claim is not paid in full. Totals and items often repeat
-     * each other, so only one source is used.
+     * Returns the adjudications that explain why the claim was not paid in full. A response often repeats them at
+     * claim, total and item level, so only the first level with an explanation is used.
      */
     List<JsonNode> claimAdjudications() {
         return Stream.of(
@@ -127,7 +130,8 @@ record Payment(JsonNode patient, JsonNode claim, JsonNode response, BigDecimal p
     }
 
     /**
-     * Returns adjustments that add up to the charge minus the payment. Any unexplained remainder is reported as OA 192.
+     * Returns adjustments that add up to the charge minus the payment. Any unexplained remainder gets the X12 group
+     * code OA (other adjustment) and reason code 192.
      */
     static List<Adjustment> adjustments(List<JsonNode> adjudications, BigDecimal charge, BigDecimal paid) {
         List<Adjustment> all = new ArrayList<>();

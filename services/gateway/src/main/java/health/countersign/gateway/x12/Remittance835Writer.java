@@ -24,8 +24,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Writes the 835 remittance advice (005010X221A1) for insurers' payment decisions. Every claim and every line in it
- * balances.
+ * Writes the X12 835 remittance advice (005010X221A1) for insurers' payment decisions. For every claim and service
+ * line, the charge equals the payment plus the adjustments.
  */
 final class Remittance835Writer {
     private final List<Segment> body = new ArrayList<>();

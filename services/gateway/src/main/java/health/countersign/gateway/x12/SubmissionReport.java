@@ -24,9 +24,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The result of submitting a file, for its sender. It depends only on the file and the journal.
+ * The result of submitting an X12 claim file, as reported to its sender. It is derived only from the file and the
+ * gateway's stored messages.
  *
- * @param messages the journal entry of each message of the file
+ * @param messages the stored record of each message in the file
  */
 record SubmissionReport(ClaimFile file, List<JournalEntry> messages, ZoneId zone) {
 
@@ -47,7 +48,10 @@ record SubmissionReport(ClaimFile file, List<JournalEntry> messages, ZoneId zone
                     .contains(message.state());
         }
 
-        /** Returns whether the claim is stored as a Claim on a card. A void is not. */
+        /**
+         * Returns whether the claim was stored as a FHIR Claim on a card. This is false for a void, which only cancels
+         * an earlier claim.
+         */
         boolean isClaim() {
             return message.state() == MessageState.DELIVERED
                     && !Claim837Mapper.frequency(claim).equals(Claim837Mapper.VOID);

@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the visit of each service line. The organization's service forwards the query to members that may read visits.
+ * Finds the visit (Encounter) that each service line of a claim bills. It queries the organization's own service, which
+ * forwards the query to organizations that may read visits.
  */
 record VisitSearch(MemberServiceConnection service, X12Settings settings) {
     private static final String NOTE_PREFIX = "VISIT ";
@@ -61,7 +62,8 @@ record VisitSearch(MemberServiceConnection service, X12Settings settings) {
     }
 
     /**
-     * Returns a Patient id for each card. A search by identifier would also return the card of a twin who shares it.
+     * Returns the cards of the matched Patients, as a map from card id to Patient id. It does not search by patient
+     * identifier, because twins can share one.
      */
     private Future<Map<String, String>> cards(List<MatchedPatient> patients) {
         Map<String, String> cards = new LinkedHashMap<>();

@@ -13,12 +13,13 @@ import java.util.Optional;
  * Settings for receiving X12 claims.
  *
  * @param zone the time zone of the dates in claims and responses
- * @param providers maps an NPI to the member whose visits belong to that provider although they do not name it
+ * @param providers maps a provider's NPI to the organization that records the provider's visits; needed if that
+ *     organization's Encounters contain no NPI
  * @param takeTests whether to submit the claims of files that are marked as tests (ISA15)
- * @param folder a folder whose {@code in} directory is watched, and into whose {@code out} directory responses are
- *     written
- * @param settle how long a file in that folder must be unchanged before it is read
- * @param remittances how often to poll for insurers' claim responses and write them to that folder
+ * @param folder the claims folder; files are read from its {@code in} directory, and responses are written to its
+ *     {@code out} directory
+ * @param settle how long a file in the claims folder must be unchanged before it is read
+ * @param remittances how often to poll for insurers' claim responses and write them to the claims folder
  */
 public record X12Settings(
         @Default("UTC") String zone,

@@ -36,7 +36,10 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/** A gateway with the endpoints {@code care} and {@code bills}, connected to a stub of its organization's service. */
+/**
+ * A test gateway with the HL7 v2 endpoints {@code care} and {@code bills}, connected to a stub of its organization's
+ * FHIR server.
+ */
 final class GatewayFixture {
     static final Duration TIMEOUT = Duration.ofMinutes(2);
     static final String KEY = "0123456789abcdef0123456789abcdef";

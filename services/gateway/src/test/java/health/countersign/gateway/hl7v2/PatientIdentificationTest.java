@@ -160,7 +160,11 @@ class PatientIdentificationTest {
         assertThat(fixture.service.newRegistrations).hasValue(1);
     }
 
-    /** @param person PID-5 to PID-8 */
+    /**
+     * Builds an HL7 v2 message about this test's patient, with the given demographics.
+     *
+     * @param person PID-5 to PID-8, from name to sex
+     */
     private String message(String type, String person, String... segments) {
         return GatewayFixture.message(type, mrn, segments).replace("Weber^Anna||19800203|F", person);
     }

@@ -259,7 +259,7 @@ class ClaimFileTest {
         return file.claims().stream().<JsonNode>map(Claim837Mapper::of).toList();
     }
 
-    /** Returns the report as it is right after the journal has stored the file. */
+    /** Returns the submission report for a file whose claims have been stored but not yet delivered. */
     private static SubmissionReport report(ClaimFile file) {
         List<JournalEntry> messages = file.messages().stream()
                 .map(incomingMessage -> new JournalEntry(

@@ -31,7 +31,10 @@ public final class CursorCodec {
     private static final int MAC_BYTES = 16;
     private static final int TICKET_BYTES = 16;
 
-    /** Enough for 256 lanes in which every topic has hundreds of millions of records. */
+    /**
+     * The maximum length of a cursor. It is enough for 256 lanes in which every topic has hundreds of millions of
+     * records.
+     */
     private static final int MAX_CHARACTERS = 20 * 1024;
 
     private final byte[] key;
@@ -62,7 +65,10 @@ public final class CursorCodec {
         return sign(subscriber, write(position), position.latest());
     }
 
-    /** Returns a cursor that also lets the EventSource that the ticket opened reconnect until the given time. */
+    /**
+     * Returns a cursor that also authorizes a browser to reconnect until the given time. The browser must present it
+     * together with the one-time ticket that opened its stream.
+     */
     public String encode(OrganizationId subscriber, SubscriptionPosition position, String ticket, Instant until) {
         ByteArrayOutputStream out = write(position);
         write(out, until.getEpochSecond());
@@ -70,7 +76,10 @@ public final class CursorCodec {
         return sign(subscriber, out, position.latest());
     }
 
-    /** Returns whether the cursor authorizes a reconnect to the stream that the ticket opened. */
+    /**
+     * Returns whether the cursor authorizes a browser to reconnect to the stream that it opened with this one-time
+     * ticket.
+     */
     public boolean allowsReconnect(OrganizationId subscriber, String cursor, String ticket, Instant now) {
         try {
             ByteBuffer in = verify(subscriber, cursor);
@@ -128,7 +137,10 @@ public final class CursorCodec {
         return current ? position.markFromCursor() : SubscriptionPosition.beforeTheLog(lanes, position.sequence());
     }
 
-    /** Reads the version and the log id, and returns whether the cursor belongs to the current log. */
+    /**
+     * Reads the cursor's format version and log id. Returns whether the cursor is for the current Kafka topics, rather
+     * than for ones that have since been recreated.
+     */
     private boolean isOfThisLog(ByteBuffer in) {
         if (in.get() == VERSION_WITHOUT_LOG) {
             return true;

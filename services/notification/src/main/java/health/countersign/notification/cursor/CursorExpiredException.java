@@ -4,7 +4,7 @@ import health.countersign.platform.log.TopicLane;
 import java.util.List;
 import java.util.Map;
 
-/** Thrown when the log has deleted records that come after a subscriber's position. */
+/** Thrown when Kafka has deleted records that a subscriber has not yet received. */
 public final class CursorExpiredException extends RuntimeException {
     /** A range of deleted offsets: {@code from} is inclusive, {@code until} is exclusive. */
     public record Gap(TopicLane lane, long from, long until) {

@@ -6,8 +6,9 @@ import health.countersign.notification.event.PositionedNotification;
 import health.countersign.platform.log.Topic;
 
 /**
- * A subscriber's position in one lane: the first undelivered position in each lifecycle topic. Delivery within a topic
- * is in order, so these five positions determine exactly what was delivered, however the topics were interleaved.
+ * A subscriber's position in one lane: the first undelivered position in each of the five Kafka topics that a change
+ * passes through. Delivery within a topic is in order, so these positions determine exactly what was delivered, however
+ * the topics were interleaved.
  */
 public final class LaneOffsets {
     private final long[] offsets;
@@ -17,7 +18,8 @@ public final class LaneOffsets {
     /**
      * Creates the offsets of a lane.
      *
-     * @param lookback the offsets from which a reader must read to rebuild the state needed to resume here
+     * @param lookback the earlier offsets from which a reader must start, so that it knows the changes that are still
+     *     pending at this position
      */
     LaneOffsets(long[] offsets, int[] indexes, long[] lookback) {
         this.offsets = offsets.clone();
@@ -69,7 +71,7 @@ public final class LaneOffsets {
     }
 
     /**
-     * Advances to the given next offsets. All earlier records count as processed, including those that produced no
+     * Advances each topic to the given offset. All earlier records count as processed, including those that produced no
      * notification.
      */
     public void advanceTo(long[] next, long[] newLookback) {

@@ -16,7 +16,10 @@ import org.slf4j.LoggerFactory;
  * optimization: if the file is missing or belongs to another log, more of the log is read. Confined to one event loop.
  */
 public final class RestartCheckpoint {
-    /** Placeholder owner: every cursor is bound to an organization, but the checkpoint belongs to none. */
+    /**
+     * The placeholder organization for the checkpoint's cursor. Every cursor is bound to an organization, but the
+     * checkpoint belongs to none.
+     */
     private static final OrganizationId OWNER = new OrganizationId("notification");
 
     private static final Logger LOG = LoggerFactory.getLogger(RestartCheckpoint.class);

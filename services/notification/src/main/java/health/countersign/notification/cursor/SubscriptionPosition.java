@@ -22,8 +22,8 @@ public final class SubscriptionPosition {
     }
 
     /**
-     * Returns the position of a subscriber that has received nothing from this log, including deleted records. Even the
-     * first record of the log then follows a gap.
+     * Returns a position before the first record of every topic, for a subscriber that has received nothing from these
+     * topics. Resuming from it always reports a gap first.
      */
     public static SubscriptionPosition beforeTheLog(int lanes, long sequence) {
         long[] before = new long[LifecycleTopics.TOPICS.size()];
@@ -36,8 +36,8 @@ public final class SubscriptionPosition {
     }
 
     /**
-     * Returns the position of a subscriber that has received everything before the given next offsets, indexed by lane
-     * and lifecycle topic.
+     * Returns the position of a subscriber that has received everything before the given offsets. The list has one
+     * array per lane, with one offset per topic.
      */
     public static SubscriptionPosition at(List<long[]> next) {
         return new SubscriptionPosition(
@@ -67,7 +67,8 @@ public final class SubscriptionPosition {
     }
 
     /**
-     * Raises the upper bound on the append time of delivered events to the given time. An earlier time has no effect.
+     * Records that events appended to Kafka up to the given time may have been delivered. The recorded time never moves
+     * backward.
      */
     public SubscriptionPosition upTo(Instant time) {
         latest = time.isAfter(latest) ? time : latest;

@@ -12,12 +12,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The attributes of a change that are constant over its lifecycle and determine who is notified about it.
+ * The attributes of a change that never vary and that determine who is notified about it.
  *
  * @param parties the card's parties before the change, listed by name
- * @param named the organizations that the section's policy names for this card and author, in ascending order
+ * @param named the organizations that the section's approval policy names for this card and author, in ascending order
  * @param handover the card's new parties, if the change replaces them
- * @param readers the readers by consent, which are notified although they are not parties
+ * @param readers the organizations that may read the card with the patient's consent; they are notified although they
+ *     are not parties
  */
 public record ChangeMetadata(
         ChangeRef subject,
@@ -40,7 +41,9 @@ public record ChangeMetadata(
         try {
             return epoch.resolve(header).organizations().stream().sorted().toList();
         } catch (UnsatisfiablePolicyException unsatisfiable) {
-            return List.of(); // no reviewer will be asked, but the author is still notified of the refusal
+            // The approval policy cannot be satisfied, so there are no reviewers. The author is still notified of the
+            // rejection.
+            return List.of();
         }
     }
 }

@@ -10,7 +10,10 @@ import health.countersign.platform.log.Topic;
  *     the event
  */
 public record EventPosition(Topic topic, int lane, long offset, int index) {
-    /** Upper bound on the notifications of one event: a seal covers at most 500 changes. */
+    /**
+     * The maximum number of notifications that one event can produce. The largest case is a seal, which covers at most
+     * 500 changes.
+     */
     public static final int WIDTH = 1024;
 
     /** Returns the position of the nth notification of the same event. */

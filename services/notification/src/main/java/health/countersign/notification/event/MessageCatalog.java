@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The public catalog that maps codes to human-readable messages. The event log holds only codes; this class adds the
- * messages.
+ * The public catalog that maps the codes of review findings and rejections to human-readable messages. Kafka events
+ * hold only the codes.
  */
 public record MessageCatalog(Map<String, String> byCode) {
     public MessageCatalog {
@@ -19,7 +19,8 @@ public record MessageCatalog(Map<String, String> byCode) {
     }
 
     /**
-     * Returns findings as notifications show them: the code, the JSON pointer and, if the catalog has one, the message.
+     * Returns the JSON form of the defects that a review found. Each has its code, its JSON pointer and, if the catalog
+     * has one, its message.
      */
     public List<Map<String, Object>> findings(List<Finding> findings) {
         return findings.stream().map(this::finding).toList();

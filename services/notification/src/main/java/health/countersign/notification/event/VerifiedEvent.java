@@ -7,11 +7,11 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * An event that passed verification, with its position in the log.
+ * A Kafka event that passed the signature and lane checks, with its position in the log.
  *
  * @param time when the broker appended the event
- * @param epoch the consortium version that a proposal or draft names; for other events, the version in force
- * @param batched for a draft, the changes of the batch in batch order; otherwise empty
+ * @param epoch the consortium version that a proposal or unsigned batch names; for other events, the version in force
+ * @param batched for a {@code BatchDrafted} event, the changes of the batch in order; otherwise empty
  */
 public record VerifiedEvent(EventPosition position, Instant time, Event event, Epoch epoch, List<ChangeId> batched) {
     public VerifiedEvent {

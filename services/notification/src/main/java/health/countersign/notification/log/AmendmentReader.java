@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the amendments topic into {@link ConsortiumVersions}, as soon as this service is authorized to read it.
- * Confined to one Vert.x context.
+ * Reads new versions of the consortium document from their Kafka topic into {@link ConsortiumVersions}. It retries
+ * until the Kafka ACLs allow it to read that topic. Confined to one Vert.x context.
  */
 final class AmendmentReader {
     private static final Set<TopicLane> PARTITION = Set.of(new TopicLane(Topic.CONSORTIUM, 0));
@@ -72,8 +72,8 @@ final class AmendmentReader {
     }
 
     /**
-     * Opens the reader if there is none, or if it failed because the log lost its position. Reading an event twice has
-     * no effect.
+     * Opens the Kafka reader if there is none, or reopens it if it failed because its offset no longer exists. Reading
+     * an event twice has no effect.
      */
     private Future<Void> open() {
         if (opening.isComplete() && reader.map(open -> open.ended().failed()).orElse(true)) {

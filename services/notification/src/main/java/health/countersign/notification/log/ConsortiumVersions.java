@@ -76,16 +76,16 @@ public final class ConsortiumVersions {
     }
 
     /**
-     * Returns the latest version that members have witnessed lane 0 enter. The same instance is returned until the
-     * version changes.
+     * Returns the current epoch: the latest that lane 0 has entered, according to the organizations' signed statements.
+     * The same instance is returned until the epoch changes.
      */
     public Epoch inForce() {
         return agreed.get(0).epoch();
     }
 
     /**
-     * Returns the version in force, then its predecessors, then the versions whose amendment is valid but that no lane
-     * has been seen to enter.
+     * Returns all validly signed versions of the consortium. The version in force comes first, then its predecessors,
+     * and last those that have not been seen to take effect.
      */
     List<EpochContext> agreed() {
         return agreed;
@@ -98,7 +98,10 @@ public final class ConsortiumVersions {
         return fingerprint(epoch).map(entered::get);
     }
 
-    /** Returns the lanes that a member has witnessed entering the epoch, in ascending order. */
+    /**
+     * Returns the lanes that have entered the epoch according to an organization's signed statement, in ascending
+     * order.
+     */
     public List<Integer> lanesIn(Epoch epoch) {
         Optional<Digest> amendment = fingerprint(epoch);
         return IntStream.range(0, epoch.document().lanes())
@@ -109,7 +112,7 @@ public final class ConsortiumVersions {
                 .toList();
     }
 
-    /** Returns the amendments that could follow the epoch. */
+    /** Returns the proposed amendments to the consortium document that could start the epoch after the given one. */
     public List<AmendmentStatus> pending(Epoch epoch) {
         return amendments.candidatesAfter(epoch);
     }

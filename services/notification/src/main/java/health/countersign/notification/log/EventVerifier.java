@@ -57,8 +57,8 @@ record EventVerifier(Consortium consortium, ConsortiumVersions versions, Signatu
                     .addKeyValue("event", logged.event().getClass().getSimpleName())
                     .log(
                             logged.event() instanceof BatchDrafted
-                                    ? "ignored a drafted batch that does not match its position"
-                                    : "ignored an event with an invalid signature, lane or version"));
+                                    ? "ignored a proposed batch whose content does not match the" + " lane position stated in its event"
+                                    : "ignored an event that has an invalid signature, is in the" + " wrong lane or names an unknown consortium version"));
             return accepted;
         }
     }
@@ -90,7 +90,9 @@ record EventVerifier(Consortium consortium, ConsortiumVersions versions, Signatu
         }
         result.unverified().add(candidate);
         if (candidate.event() instanceof BatchDrafted) {
-            result.accepted().add(candidate); // it lists no changes, but its seals then do not have to wait for it
+            // Accept the invalid batch too, without its changes, so that the seals on it are not held back waiting for
+            // it.
+            result.accepted().add(candidate);
         }
     }
 
@@ -133,14 +135,17 @@ record EventVerifier(Consortium consortium, ConsortiumVersions versions, Signatu
                         candidate.position(), candidate.time(), withoutContent(proposal), epoch, List.of()));
     }
 
-    /** Drops the content to save memory, because many events may be buffered. */
+    /**
+     * Returns the proposal's event without the encrypted content. This saves memory, because many events may be
+     * buffered.
+     */
     private static Event withoutContent(Proposal proposal) {
         return new ProposalSubmitted(proposal, Bytes.of(new byte[0]), List.of());
     }
 
     /**
-     * Returns whether the event is a seal made with a recovery key. Such keys seal only epoch transactions, which
-     * produce no notifications.
+     * Returns whether the event is a seal made with an organization's offline recovery key. Such keys sign only the
+     * transactions that start an epoch, which produce no notifications.
      */
     private boolean isRecoverySeal(Event event) {
         return event instanceof BatchSealed sealed && isValidSeal(sealed.seal(), Organization.Keys::recovery);
@@ -156,8 +161,8 @@ record EventVerifier(Consortium consortium, ConsortiumVersions versions, Signatu
     }
 
     /**
-     * Verifies a draft against one consortium version. Empty if the draft belongs to another version or does not match
-     * its position; members object to such drafts.
+     * Verifies a proposed, unsigned batch against one consortium version. Empty if the batch belongs to another version
+     * or does not match the lane position stated in its event. Organizations refuse to sign such a batch.
      */
     private Optional<VerifiedEvent> verifyDraft(
             VerifiedEvent candidate, BatchDrafted drafted, EpochContext epochContext) {
@@ -175,7 +180,7 @@ record EventVerifier(Consortium consortium, ConsortiumVersions versions, Signatu
                         draft.batch().changes().stream().map(EndorsedChange::id).toList()));
             }
         } catch (MalformedException e) {
-            LOG.atDebug().setCause(e).log("failed to parse a drafted batch under this consortium version");
+            LOG.atDebug().setCause(e).log("failed to parse a proposed batch under one of the known consortium versions");
         }
         return Optional.empty();
     }

@@ -25,8 +25,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /**
- * Feeds the records from a log reader into the sequencers of all lanes. A poll completes only when its sequencer can
- * accept more, so waiting events apply backpressure to their topic and memory use stays bounded.
+ * Passes polled Kafka records to each lane's sequencer, which puts the events of several topics into one order. A poll
+ * completes only when its sequencer can accept more. This backpressure keeps memory use bounded.
  */
 final class LaneSequencers implements LaneHandler {
     /** Receives the notifications that the sequencers emit. */
@@ -38,12 +38,12 @@ final class LaneSequencers implements LaneHandler {
 
         /** Receives newly verified events. Their notifications follow once all their dependencies have been emitted. */
         default void onEvents(List<VerifiedEvent> events) {
-            // Only listeners that track member activity need them.
+            // Ignored by default; only listeners that track the organizations' activity need these events.
         }
 
         /** Receives the append time of the latest record in a poll that the sequencers have read. */
         default void onAppendTime(Instant time) {
-            // Only listeners that issue positions need it.
+            // Ignored by default; only listeners that issue subscriber positions need the time.
         }
 
         /** Called when the log has truncated a partition at the given offset. */
@@ -65,8 +65,8 @@ final class LaneSequencers implements LaneHandler {
     private boolean closed;
 
     /**
-     * The offsets offered to a sequencer when it began waiting for a dependency, and the end offsets of its topics at
-     * that time.
+     * A snapshot taken when an event began waiting for an earlier event that may be missing. It holds the offsets read
+     * so far and the topics' end offsets.
      */
     private record SuspectedGap(Map<TopicLane, Long> offered, Map<TopicLane, Long> ends) {}
 
@@ -180,8 +180,8 @@ final class LaneSequencers implements LaneHandler {
     }
 
     /**
-     * Periodically unblocks lanes that wait for a missing dependency. An event is emitted without its dependency once
-     * all records that the dependency's topic held when the wait began have been offered.
+     * Periodically unblocks lanes in which an event waits for an earlier event that is missing. The wait ends once the
+     * missing event's topic has been read up to the end offset that it had when the wait began.
      */
     private void checkStalledLanes(EventReader reader) {
         List<Future<?>> checks = new ArrayList<>();

@@ -25,11 +25,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Opens replays of the event log, each with its own reader.
+ * Opens replays of past notifications from Kafka, each with its own reader.
  *
  * @param cacheFactory creates the state cache of a lane, given a lookup for changes that were submitted before the
  *     replay's start
- * @param live returns the live sequencer of a lane in this process
+ * @param live returns the sequencer that orders a lane's new events in this process
  */
 record LogArchive(
         Vertx vertx,
@@ -52,7 +52,7 @@ record LogArchive(
 
     /**
      * Moves the position past all records appended before the given time. Changes that were submitted earlier and are
-     * still open remain known, as long as this process has them cached.
+     * still pending remain known, as long as this process has them cached.
      */
     @Override
     public Future<Void> skip(SubscriptionPosition position, Instant until) {
@@ -71,8 +71,8 @@ record LogArchive(
     }
 
     /**
-     * Rewinds the position after an unnoticed log truncation. If a record before the position was appended later than
-     * everything delivered, its offset was truncated and reused.
+     * Rewinds the position if Kafka truncated a partition without this process noticing. The sign is a record that lies
+     * before the position but is newer than everything delivered: its offset has been reused.
      */
     static Future<Void> mend(EventLog log, SubscriptionPosition position) {
         return position.latest().equals(Instant.EPOCH)

@@ -62,7 +62,10 @@ final class LogReplay implements LaneSequencers.Listener {
         return next;
     }
 
-    /** Advances the position to the sequencers' current offsets, provided that the queue is empty. */
+    /**
+     * Advances the subscriber's position to where this replay has read, unless notifications are still queued for
+     * delivery.
+     */
     void advanceIfDrained(SubscriptionPosition position) {
         if (sequencers != null && entries.isEmpty()) {
             sequencers.forEachLane(

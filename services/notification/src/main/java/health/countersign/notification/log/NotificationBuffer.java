@@ -63,8 +63,8 @@ public final class NotificationBuffer {
     }
 
     /**
-     * Treats all positions issued so far as possibly stale, because they may include records that the log has since
-     * truncated.
+     * Marks all subscriber positions issued so far as possibly stale, because they may lie past records that Kafka has
+     * since truncated.
      */
     void markPositionsStale() {
         since = Instant.MAX;
@@ -138,7 +138,7 @@ public final class NotificationBuffer {
     /** Returns the entry with the given number, from {@link #first()} inclusive to {@link #end()} exclusive. */
     public PositionedNotification get(long number) {
         if (number < first || number >= end) {
-            throw new IndexOutOfBoundsException("entry " + number + " is outside the notification buffer");
+            throw new IndexOutOfBoundsException("notification number " + number + " is not in the in-memory buffer");
         }
         return ring[(int) (number % ring.length)];
     }
@@ -171,7 +171,10 @@ public final class NotificationBuffer {
         return position;
     }
 
-    /** Returns the oldest start position. Until the buffer is full, it may lie before all entries. */
+    /**
+     * Returns the earliest position from which a new subscriber can start. Until the buffer has evicted an entry, this
+     * position may be older than all buffered entries.
+     */
     public SubscriptionPosition oldest() {
         return first == 0
                 ? start.copy()

@@ -25,8 +25,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Connects the event log to the subscriptions of one process. It reads all lanes from the oldest record that the latest
- * notifications need, and then follows new records.
+ * Reads events from Kafka, verifies and orders them, and buffers the resulting notifications for this process's
+ * subscriptions. At startup it rereads enough of each lane to rebuild the latest notifications, and then follows new
+ * records.
  */
 public final class NotificationPipeline {
     private static final long CHECKPOINT_MILLIS = 10_000;
@@ -43,8 +44,8 @@ public final class NotificationPipeline {
     private LaneSequencers sequencers;
     private EventReader reader;
     /**
-     * The checkpoint timer. It starts only after the log is caught up, because an earlier checkpoint would not reflect
-     * which changes are open.
+     * The timer that writes restart checkpoints. It starts only after the existing Kafka records have been read,
+     * because until then it is not known which changes are pending.
      */
     private Optional<Long> checkpointTimer = Optional.empty();
 
@@ -134,8 +135,8 @@ public final class NotificationPipeline {
     }
 
     /**
-     * Writes a checkpoint from which the next process rebuilds as many notifications as subscribers start with by
-     * default.
+     * Saves the position from which to read after a restart. It lies far enough back to rebuild the recent
+     * notifications that a new subscriber can ask for.
      */
     private Future<Void> writeCheckpoint() {
         if (checkpointedEnd == window.end()) {
@@ -177,7 +178,7 @@ public final class NotificationPipeline {
     public Future<Void> check() {
         return reader != null && !reader.ended().isComplete()
                 ? Future.succeededFuture()
-                : Future.failedFuture("the event log is not being read");
+                : Future.failedFuture("the notification service is not reading events from Kafka");
     }
 
     public Future<Void> stop() {

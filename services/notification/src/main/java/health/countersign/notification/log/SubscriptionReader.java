@@ -14,7 +14,7 @@ import java.util.Optional;
  * between the two neither repeats nor skips a notification.
  */
 public final class SubscriptionReader {
-    /** Opens replays. */
+    /** Opens replays, which reread from Kafka the notifications that are no longer in memory. */
     public interface ReplayFactory {
         /**
          * Starts a replay after the given position. Fails with {@link CursorExpiredException} if the log has deleted
@@ -136,7 +136,8 @@ public final class SubscriptionReader {
     }
 
     /**
-     * Recovers after falling behind the buffer: reports any range that the log has deleted, and continues from the log.
+     * Recovers a subscription whose next notification has been evicted from the in-memory buffer. It continues from
+     * Kafka and reports any range that Kafka has deleted.
      */
     private void reopen() {
         if (window.covers(position)) {

@@ -7,9 +7,9 @@ import io.vertx.core.Vertx;
 import java.util.List;
 
 /**
- * Converts polled records into verified events. Topics are not ordered relative to each other, so an event may be read
- * before the amendment that introduces its key. No event is therefore dropped until the amendments have been read to
- * their end.
+ * Converts polled Kafka records into verified events. Topics are not ordered relative to each other, so an event may
+ * arrive before the consortium amendment that introduces its signing key. An event that fails verification is therefore
+ * checked again after all amendments have been read.
  */
 record VerifiedEventSource(Vertx vertx, EventVerifier verifier, AmendmentReader amendments) {
     Future<List<VerifiedEvent>> events(RecordBatch poll) {

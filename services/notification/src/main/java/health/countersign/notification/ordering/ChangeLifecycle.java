@@ -30,8 +30,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Tracks which lifecycle steps of one change have been emitted. Each step is emitted once: only an organization's first
- * response and the change's first outcome apply.
+ * Tracks which steps of one change, such as approval or commit, have produced a notification. Each step is notified
+ * once: only an organization's first review response and the change's first outcome count.
  */
 public final class ChangeLifecycle {
     private final ChangeMetadata metadata;
@@ -39,12 +39,12 @@ public final class ChangeLifecycle {
     private final long[] startOffsets;
     private final Instant submittedAt;
     /**
-     * False if the change was submitted before reading began. Its earlier steps may then never be read, so later steps
-     * must not wait for them.
+     * Whether all events of the change will be read. It is false if the change was submitted before reading began;
+     * subsequent steps must then not wait for the missed ones.
      */
     private final boolean fullHistory;
 
-    /** The position at which each step was emitted. */
+    /** The log position of each organization's review response that has been notified. */
     private final Map<OrganizationId, EventPosition> responses = new HashMap<>();
 
     private Optional<EventPosition> decided = Optional.empty();
@@ -73,8 +73,8 @@ public final class ChangeLifecycle {
     }
 
     /**
-     * Returns a copy with only the steps before the given offsets. A reader that starts there cannot see these steps,
-     * and needs them to avoid emitting a repeated step twice.
+     * Returns a copy with only the steps that occurred before the given offsets. A reader that starts at those offsets
+     * needs the copy to recognize a resent event as a duplicate.
      */
     ChangeLifecycle before(long[] from) {
         Predicate<EventPosition> earlier =

@@ -37,8 +37,8 @@ public final class ChangeStateCache {
     private static final int MAX_EARLY = 10_000;
 
     /**
-     * Limits the open changes, which accumulate while the ledger is unavailable. Beyond the limit, the oldest are
-     * evicted and their outcome is never notified.
+     * The maximum number of pending changes, which accumulate while the ledger is unavailable. Beyond it, the oldest
+     * are evicted, and subscribers are never notified of their outcome.
      */
     private static final int MAX_OPEN = 50_000;
 
@@ -49,7 +49,7 @@ public final class ChangeStateCache {
     private final Map<ChangeId, ChangeLifecycle> past;
 
     private final Map<Digest, DraftedBatch> batches = BoundedMap.fifo(MAX_BATCHES);
-    /** Responses that arrived before their proposal. An honest reviewer never sends one. */
+    /** The review responses that arrived before their proposal. A correctly behaving reviewer never sends one. */
     private final Map<ChangeId, List<VerifiedEvent>> early = BoundedMap.fifo(MAX_EARLY);
 
     private long unattributed;
@@ -70,8 +70,8 @@ public final class ChangeStateCache {
     }
 
     /**
-     * Declares that reading starts in the middle of the log. Changes submitted before the first outcome that is read
-     * may have finished unseen, so they are not treated as open.
+     * Tells the cache that reading starts in the middle of the Kafka topics. A change submitted before the first record
+     * read from {@code outcomes} may have finished unseen, so it is not treated as pending.
      */
     public void startMidLog() {
         startedMidLog = true;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A drafted batch that is collecting seals. */
+/** A batch that the validator has proposed, with the organizations that have signed it so far. */
 final class DraftedBatch {
     private final BatchPosition position;
     private final Epoch epoch;
@@ -25,7 +25,9 @@ final class DraftedBatch {
         return position;
     }
 
-    /** Returns the changes in the batch. Empty once their sealed notifications have been emitted. */
+    /**
+     * Returns the changes in the batch. Empty once subscribers have been notified that the batch has enough signatures.
+     */
     List<ChangeId> changes() {
         return changes;
     }

@@ -49,9 +49,9 @@ record EventDependency(Topic topic, Object key) {
     }
 
     /**
-     * Returns the dependencies of an event that have not been emitted yet. A response needs its proposal, a decision
-     * the responses that it names, and a draft the proposals in it. A seal needs its draft and the decisions on the
-     * draft's changes, and a commit needs its seals.
+     * Returns the events that must be emitted before this one and are still outstanding. A review response needs its
+     * proposal. A decision needs the responses that it names. A proposed batch needs the proposals in it. A seal needs
+     * its batch and the decisions on that batch's changes. A commit needs its seals.
      */
     static List<EventDependency> of(VerifiedEvent verified, ChangeStateCache state) {
         Event event = verified.event();
@@ -103,8 +103,9 @@ record EventDependency(Topic topic, Object key) {
     }
 
     /**
-     * Returns the dependencies of a seal. They include the proposals, because a draft that the subscriber has already
-     * received may have been applied before them.
+     * Returns the events that must be emitted before a seal: its batch, and the proposal and decision of each change in
+     * the batch. The proposals are listed too, because on resuming, an already delivered batch may have been processed
+     * before them.
      */
     private static List<EventDependency> ofSeal(Digest message, ChangeStateCache state) {
         Optional<DraftedBatch> batch = state.batch(message);

@@ -20,27 +20,30 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Merges the topics of one lane into a single sequence. The order depends only on the log, not on who reads it, when,
- * or how fast each topic is read. The order within a topic is preserved.
+ * Merges the Kafka topics of one lane into a single sequence. The order depends only on the topics' contents, not on
+ * who reads them, when, or how fast. The order within a topic is preserved.
  *
- * <p>An outcome is ordered by its append time, and any other event by its append time plus {@link #DELAY}. An outcome
- * therefore does not have to wait for records that may still arrive in other topics. An event pulls its {@link
- * EventDependency dependencies} ahead of itself, and they were appended before it. If one is not found, the event is
- * emitted without it, or dropped if its recipients cannot be determined.
+ * <p>A record of the {@code outcomes} topic is ordered by its append time, and any other by its append time plus {@link
+ * #DELAY}. An outcome therefore does not have to wait for records that may still arrive in other topics. An event's
+ * {@link EventDependency dependencies}, which were appended before it, are emitted first. If one is not found, the
+ * event is emitted without it, or dropped if its recipients cannot be determined.
  */
 public final class LaneEventSequencer {
     /**
-     * The order is the same on all replicas as long as clock skew is below this and records become readable within this
-     * time.
+     * The tolerated clock skew, and the time within which an appended record must become readable. Within this limit,
+     * all replicas emit events in the same order.
      */
     public static final Duration TOLERANCE = Duration.ofSeconds(1);
 
-    /** Exceeds the tolerance by the duration of an empty poll. */
+    /**
+     * The time added to an event's append time for ordering, in all topics except {@code outcomes}. It exceeds {@link
+     * #TOLERANCE} by the duration of an empty poll.
+     */
     static final Duration DELAY = TOLERANCE.plusMillis(600);
 
     /**
-     * A dependency is assumed not to lie beyond a full buffer whose last event is this much later than the dependent
-     * event.
+     * How far past an event's append time to search for an event that it depends on. The search stops once a full topic
+     * buffer extends this far.
      */
     private static final Duration SEARCH_HORIZON = Duration.ofMinutes(1);
 
@@ -70,7 +73,9 @@ public final class LaneEventSequencer {
         buffers.get(topic).add(events, next);
     }
 
-    /** Declares that every record of the topic that was readable at the given time has been offered. */
+    /**
+     * Records that all of the topic's records that were readable at the given time have been passed to {@link #offer}.
+     */
     public void markCurrent(Topic topic, Instant time) {
         buffers.get(topic).readUntil(time.minus(TOLERANCE));
     }
@@ -91,8 +96,8 @@ public final class LaneEventSequencer {
     }
 
     /**
-     * Returns the ordering time of a topic's next event or, if none is buffered, the earliest time that it can have. An
-     * event with a timestamp in the future is due at once.
+     * Returns the time by which a topic's next event is sorted. If no event is buffered, returns the earliest value
+     * that the next one can have. An event with a timestamp in the future sorts first.
      */
     private Instant orderingTime(Topic topic, Instant now) {
         TopicBuffer buffer = buffers.get(topic);
@@ -132,14 +137,17 @@ public final class LaneEventSequencer {
         return Optional.of(topic);
     }
 
-    /** Returns whether the topic still has unprocessed events that were already delivered. */
+    /**
+     * Returns whether the topic's next unprocessed record was already delivered to the subscriber, and is reread only
+     * to rebuild state.
+     */
     private boolean isBehind(Topic topic) {
         return delivered.test(new EventPosition(topic, lane, buffers.get(topic).frontier(), 0));
     }
 
     /**
-     * Applies the buffer's next event. Its notifications carry the lookback from before the event, because one event
-     * may produce several and a subscriber may stop between them.
+     * Takes the buffer's next event and emits its notifications. Each carries the resume offsets from before the event,
+     * because a subscriber may disconnect between two notifications of one event.
      */
     private void emitNext(TopicBuffer buffer, List<PositionedNotification> emitted) {
         long[] before = frontier();
@@ -154,7 +162,7 @@ public final class LaneEventSequencer {
         buffers.values().forEach(buffer -> buffer.unsettle(topic, from));
     }
 
-    /** Returns whether the next records of the topic should be offered. */
+    /** Returns whether the caller should pass more records of this topic to {@link #offer}. */
     public boolean acceptsMore(Topic topic) {
         return buffers.get(topic).needsMore() || awaitedTopic.equals(Optional.of(topic));
     }
@@ -168,7 +176,7 @@ public final class LaneEventSequencer {
                         .isEmpty());
     }
 
-    /** Returns, for each lifecycle topic, the offset after the last record offered. */
+    /** Returns, for each of the lane's topics, the offset after the last record passed to {@link #offer}. */
     public long[] offered() {
         return offsets(TopicBuffer::next);
     }
@@ -185,7 +193,10 @@ public final class LaneEventSequencer {
                 .toArray();
     }
 
-    /** Returns the offsets at which a reader must start in order to resume here and know every open change. */
+    /**
+     * Returns the offsets at which a new reader must start, so that it sees the proposal of every change that is still
+     * pending.
+     */
     public long[] lookback() {
         return cache.oldestOpen().map(ChangeLifecycle::startOffsets).orElseGet(this::frontier);
     }
@@ -194,13 +205,14 @@ public final class LaneEventSequencer {
         return cache;
     }
 
-    /** Returns the topic in which an event is waiting for a dependency, if any. */
+    /** Returns the topic that must be read further, if an event is waiting for an earlier event from it. */
     public Optional<Topic> awaitedTopic() {
         return awaitedTopic;
     }
 
     /**
-     * Declares that all records have been offered that the topic held when {@link #offered} returned the given offsets.
+     * Stops the events before the given offsets from waiting for dependencies in this topic. Call it once the topic has
+     * been read to the end offset that it had when {@link #offered} returned those offsets.
      */
     public void settle(Topic topic, long[] offered) {
         buffers.get(topic).settle(offered);

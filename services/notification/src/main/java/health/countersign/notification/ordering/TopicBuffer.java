@@ -18,18 +18,18 @@ import java.util.Optional;
  * read.
  */
 final class TopicBuffer {
-    /** The number of events read ahead while no dependency is being searched for. */
+    /** The number of events to buffer in advance while no event in another topic waits for one from this topic. */
     private static final int DEFAULT_READ_AHEAD = 200;
 
-    /** The maximum number of events read ahead in search of a dependency. */
+    /** The maximum number of events to buffer while searching this topic for an event that another one depends on. */
     static final int MAX_READ_AHEAD = 2_000;
 
     private final Deque<VerifiedEvent> events = new ArrayDeque<>();
     private final Map<EventDependency, Integer> satisfied = new HashMap<>();
 
     /**
-     * Offsets indexed by lifecycle topic. For events before them, every dependency in this topic has been read or does
-     * not exist.
+     * One offset for each of the lane's topics. An event before that offset need not wait for this buffer's topic: any
+     * event that it depends on here has been read or does not exist.
      */
     private final long[] settled = new long[LifecycleTopics.TOPICS.size()];
 
@@ -113,21 +113,25 @@ final class TopicBuffer {
     }
 
     /**
-     * Returns whether all records have been read that this topic held when the event at the given position was read.
+     * Returns whether the event at the given position can stop waiting for this topic. That is so once this topic has
+     * been read to the end offset that it had when the event was read.
      */
     boolean isSettledFor(EventPosition position) {
         return position.offset() < settled[LifecycleTopics.index(position.topic())];
     }
 
     /**
-     * Declares that all records have been read that this topic held when the lifecycle topics had been read up to the
-     * given offsets.
+     * Records that events before the given offsets, one per topic, need no longer wait for this topic. Every record
+     * here that they could depend on has been read.
      */
     void settle(long[] read) {
         Arrays.setAll(settled, topic -> Math.max(settled[topic], read[topic]));
     }
 
-    /** Lowers the settled offset of a truncated topic, because new events will reuse its offsets from there on. */
+    /**
+     * Makes events of a truncated topic wait for their dependencies again from the given offset on, because new events
+     * will reuse those offsets.
+     */
     void unsettle(Topic topic, long from) {
         settled[LifecycleTopics.index(topic)] = Math.min(settled[LifecycleTopics.index(topic)], from);
     }

@@ -65,7 +65,8 @@ public record AuditLogFile(Path file) {
 
     /** Appends records and returns once they are flushed to disk. */
     void add(List<AuditRecord> reads) throws IOException {
-        // the file lock below excludes only other processes, and throws on overlap within this one
+        // Synchronize within this JVM. The file lock below excludes only other processes, and throws if this process
+        // already holds it.
         synchronized (AuditLogFile.class) {
             createIfMissing();
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {

@@ -10,7 +10,7 @@ import java.util.Set;
 /**
  * Selects the notifications that a subscriber wants. An empty set matches all values.
  *
- * @param organizations matches the author of a change or the organization that responded to it
+ * @param organizations matches the author of a change or the organization that approved or refused it
  * @param own whether to match only changes by the subscriber's own organization
  */
 public record Filter(

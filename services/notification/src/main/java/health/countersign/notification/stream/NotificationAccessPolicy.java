@@ -13,10 +13,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Decides which members are notified of a change. A party of the card is notified if it reads the section or is the
- * author. Members that the policy names are notified, including those that must approve an erasure, and so are the
- * readers by consent that the change names. A handover is notified to all old and new parties. Nobody else is notified,
- * regardless of their filter. Confined to one Vert.x context.
+ * Decides which organizations are notified of a change. A party of the card is notified if it may read the section or
+ * is the author. The change's reviewers are notified, including those that must approve a data erasure. So are the
+ * organizations that the change lists as reading the card with the patient's consent. If the change replaces the card's
+ * parties, all old and new parties are notified. Nobody else is notified, regardless of their filter. Confined to one
+ * Vert.x context.
  */
 public final class NotificationAccessPolicy {
     private final Supplier<Epoch> inForce;
@@ -28,8 +29,8 @@ public final class NotificationAccessPolicy {
     }
 
     /**
-     * Returns the sections that each member reads. It is needed for every notification and subscriber, so it is cached
-     * per consortium version.
+     * Returns the sections that each organization may read. The result is cached per consortium version, because it is
+     * needed for every notification and subscriber.
      */
     private Map<OrganizationId, Set<Section>> reads() {
         Epoch epoch = inForce.get();

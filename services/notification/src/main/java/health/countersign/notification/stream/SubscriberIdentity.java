@@ -10,7 +10,10 @@ import java.util.Optional;
  * @param purpose the purpose of use, if the caller stated one
  */
 public record SubscriberIdentity(Caller caller, Optional<String> purpose) {
-    /** The scope that a token needs. It is the scope for reading cards, because a stream reports the same changes. */
+    /**
+     * The OAuth scope that a token needs to receive notifications. It is the scope for reading cards, because
+     * notifications report changes to cards.
+     */
     public static final String SCOPE = "cards:read";
 
     public OrganizationId organization() {

@@ -40,7 +40,7 @@ public final class Subscription implements SubscriptionReader.Listener {
 
         /** Signals that all past notifications have been delivered and that the following ones are live. */
         default void caughtUp(SubscriptionPosition at) {
-            // Optional: only some sinks use this signal.
+            // Ignored by default; only some sinks need to know that the subscription has caught up.
         }
 
         void lost(List<CursorExpiredException.Gap> gaps, SubscriptionPosition at);
@@ -84,8 +84,8 @@ public final class Subscription implements SubscriptionReader.Listener {
     public record Request(Filter filter, SubscriptionPosition from, boolean skipDeleted, Optional<Instant> since) {}
 
     /**
-     * Writes the subscription to the access audit log and then starts it. Fails with {@link CursorExpiredException} if
-     * the log no longer has the start position.
+     * Records the subscription in the access audit log and then starts it. Fails with {@link CursorExpiredException} if
+     * Kafka no longer has the start position.
      */
     public Future<Void> start(SubscriberIdentity reader) {
         return streams.auditor()

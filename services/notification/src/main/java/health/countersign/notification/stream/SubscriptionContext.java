@@ -26,13 +26,13 @@ public record SubscriptionContext(
         SubscriptionAuditor auditor,
         DeliveryLog deliveries,
         String address) {
-    /** Starts with the next new notification. This is the default. */
+    /** The cursor keyword that starts a subscription with the next new notification. This is the default. */
     static final String NOW = "now";
 
-    /** Starts with the oldest available notification. */
+    /** The cursor keyword that starts a subscription with the oldest available notification. */
     static final String START = "start";
 
-    /** Starts with the most recent few thousand notifications. */
+    /** The cursor keyword that starts a subscription with the most recent few thousand notifications. */
     static final String RECENT = "recent";
 
     /** Returns a copy for a subscriber that reached this service at the given address. */

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The saved progress of a webhook subscription. Everything before the cursor is delivered or pending, because the
- * checkpoint and the deliveries are written in one transaction.
+ * The saved progress of a webhook subscription. Every event before the cursor is delivered or queued for delivery,
+ * because the checkpoint and the queue are written in one transaction.
  *
  * @param sequence the sequence number of the last notification
- * @param number the number of the last delivery
+ * @param number the serial number of the last webhook delivery that was queued
  * @param disabled why and when the subscription was disabled, as the API shows it
- * @param replays the running replay, followed by the queued ones
+ * @param replays the running request to resend past events, followed by the queued ones
  */
 record Checkpoint(
         String cursor, long sequence, long number, Optional<JsonObject> disabled, List<ReplayRequest> replays) {

@@ -34,7 +34,10 @@ record Delivery(
     private static final int MAX_ATTEMPTS = 10;
 
     enum Kind {
-        /** A notification or a gap. It is retried until it arrives, as long as the subscription is not disabled. */
+        /**
+         * A notification, or a report that events were lost. It is retried until it arrives, as long as the
+         * subscription is not disabled.
+         */
         EVENT,
         /** A test event, which is attempted once. */
         TEST,
@@ -46,7 +49,10 @@ record Delivery(
         PENDING,
         DELIVERED,
         FAILED,
-        /** Not sent, because the organization is no longer authorized to receive it or a notice has no URL. */
+        /**
+         * The event was not sent. Either the organization may no longer receive it, or it announces a disabled
+         * subscription and no URL is set for that.
+         */
         WITHHELD
     }
 

@@ -18,10 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts the live stream and the replays of a subscription into numbered deliveries, as long as the outbox has room.
+ * Queues a webhook subscription's new and replayed notifications as numbered deliveries, as long as its outbox has
+ * room.
  */
 final class DeliveryEnqueuer {
-    /** Prevents one subscription with a large backlog from prolonging the transactions that all subscriptions share. */
+    /**
+     * The maximum number of unsaved deliveries per subscription. It prevents one large backlog from prolonging the
+     * transactions that all subscriptions share.
+     */
     private static final int MAX_UNSAVED = 200;
 
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryEnqueuer.class);
@@ -57,7 +61,7 @@ final class DeliveryEnqueuer {
         this.number = from.number();
     }
 
-    /** Opens the streams, or reopens them after a failure. */
+    /** Opens the subscription's live stream and its next replay, if any. Also reopens them after a failure. */
     void open() {
         open = true;
         live.open();
@@ -96,7 +100,7 @@ final class DeliveryEnqueuer {
         onChange.run();
     }
 
-    /** Records a successful delivery, so that a trace shows that the subscriber was notified. */
+    /** Records a successful delivery, so that {@code GET /v1/trace} shows that the subscriber was notified. */
     void onFinished(Delivery delivery) {
         Runnable onDelivered = deliveryCallbacks.remove(delivery.number());
         if (onDelivered != null && delivery.state() == Delivery.State.DELIVERED) {
@@ -200,7 +204,7 @@ final class DeliveryEnqueuer {
             LOG.atWarn()
                     .addKeyValue("subscription", id)
                     .addKeyValue("failure", failure.getClass().getSimpleName())
-                    .log("failed to read the event log for a webhook subscription; retrying");
+                    .log("failed to read events from Kafka for a webhook subscription; retrying");
             close();
         }
     }

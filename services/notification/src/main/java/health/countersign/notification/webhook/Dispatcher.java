@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs on the leader. It has one sender per subscription and saves the changes of all senders in one transaction at a
- * time. It stops when its table closes.
+ * Runs webhook delivery on the replica that is the leader. It has one sender per subscription and saves the state of
+ * all senders, one transaction at a time. It stops when the table that the replicas share is closed.
  */
 final class Dispatcher {
     private static final long DUE_MILLIS = 200;
@@ -54,8 +54,8 @@ final class Dispatcher {
     }
 
     /**
-     * Returns whether a changed key requires reloading its subscription. A sender's own writes do not, unless the
-     * subscription was deleted in the meantime.
+     * Returns whether an update to this table key requires reloading the subscription that owns the key. Delivery
+     * progress written by this replica does not, unless the subscription was deleted in the meantime.
      */
     private boolean needsReload(String key) {
         String prefix = SubscriptionRecords.prefix(key);
@@ -100,8 +100,8 @@ final class Dispatcher {
     }
 
     /**
-     * Commits all unsaved changes. A failure closes the table and this dispatcher; the next leader resumes from the
-     * committed state.
+     * Saves the unsaved state of all senders in one transaction. A failure closes the shared table and this dispatcher;
+     * the next leader resumes from the saved state.
      */
     private void save() {
         if (closed) {

@@ -34,7 +34,9 @@ final class EndpointClient {
     /** The maximum number of concurrent deliveries per subscription. */
     static final int CONNECTIONS = 16;
 
-    /** Less than the five seconds after which common servers close an idle connection. */
+    /**
+     * How long an idle connection stays open. It is less than the five seconds after which common servers close one.
+     */
     private static final int KEEP_ALIVE_SECONDS = 3;
 
     private static final int MAX_RESPONSE_BYTES = 64 * 1024;
@@ -58,7 +60,9 @@ final class EndpointClient {
         this.client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));
     }
 
-    /** Posts the body. The future never fails; errors are reported in the attempt. */
+    /**
+     * Posts the body to the webhook URL. The future never fails; errors are reported in the returned {@link Attempt}.
+     */
     Future<Attempt> post(URI url, Map<String, String> headers, byte[] body, Instant now) {
         Exchange exchange = new Exchange(now);
         long timer = vertx.setTimer(timeout.toMillis(), fired -> exchange.abort("timeout"));

@@ -1,8 +1,8 @@
 package health.countersign.notification.webhook;
 
 /**
- * A command from any replica to the leader. It is stored as a row, which the leader deletes in the transaction that
- * executes the command.
+ * A command about a webhook subscription, sent by any replica to the leader (the replica that delivers webhooks). It is
+ * stored in the shared table, and the leader deletes it in the transaction that executes it.
  */
 enum LeaderCommand {
     TEST,

@@ -8,7 +8,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** The stream operations that webhooks need. Webhooks are one more sink for the same notifications and cursors. */
+/**
+ * The source from which webhooks read notifications. It provides the same notifications and cursors as the WebSocket
+ * and SSE streams.
+ */
 public interface Notifications {
     /** A start position in a stream, and the number of notifications before it. */
     record Start(String cursor, long sequence) {}
@@ -45,10 +48,10 @@ public interface Notifications {
     }
 
     /**
-     * Validates the filter and the cursor, and writes the subscription to the access audit log. Fails with the same
-     * problems as a stream.
+     * Validates the subscriber's filter and cursor, records the access in the audit log, and returns the start
+     * position. Fails with the same errors as opening a WebSocket or SSE stream.
      *
-     * @param cursor any start position that a stream accepts
+     * @param cursor any start position that such a stream accepts
      */
     Future<Start> start(Subscriber subscriber, String cursor);
 

@@ -15,9 +15,9 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 
 /**
- * The pending deliveries of one subscription, with one queue per card. A delivery is released only after it has been
- * saved, and its successor only after its completion has been saved. A new leader therefore repeats at most the last
- * delivery of each card.
+ * The pending webhook deliveries of one subscription, with one queue per card. A delivery is sent only after it has
+ * been saved. The next one in its queue waits until the result has been saved too. A replica that takes over therefore
+ * repeats at most the last delivery of each card.
  */
 final class Outbox {
     /** The number of finished deliveries that the delivery log retains. */
@@ -26,7 +26,10 @@ final class Outbox {
     private static final Comparator<Delivery> ORDER =
             Comparator.comparing(Delivery::due).thenComparingLong(Delivery::number);
 
-    /** The rows to write in one transaction, keyed by part, and the actions to run after the commit. */
+    /**
+     * The rows to write in one transaction, by their key within the subscription, and the actions to run after the
+     * commit.
+     */
     record PendingWrites(Map<String, Optional<JsonObject>> rows, List<Runnable> afterCommit) {
         PendingWrites() {
             this(new LinkedHashMap<>(), new ArrayList<>());
@@ -102,7 +105,8 @@ final class Outbox {
     /** Makes failed events due immediately and resets their retry count. */
     void resetRetries() {
         resetFailures();
-        pendingWrites.afterCommit().add(this::resetFailures); // also for retries that are still being saved
+        // Reset again after the commit, to include retries that are still being saved.
+        pendingWrites.afterCommit().add(this::resetFailures);
     }
 
     private void resetFailures() {

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers the events of one subscription on the leader. It sends the due deliveries and decides from each response
- * whether to finish, retry or disable.
+ * Delivers the webhook events of one subscription. It runs on the leader replica. From each HTTP response it decides
+ * whether to finish the delivery, retry it or disable the subscription.
  */
 final class Sender {
     private static final double JITTER = 0.1;
@@ -87,8 +87,8 @@ final class Sender {
     }
 
     /**
-     * Periodic check. It disables the subscription if the organization has left, reopens failed streams, and saves a
-     * cursor that has advanced without a matching notification.
+     * Performs the periodic maintenance of the subscription. Disables it if the organization has left the consortium,
+     * and reopens failed streams. Also saves its cursor, which advances even when no notification matches the filter.
      */
     void check() {
         if (!shared.notifications().isMember(organization)) {

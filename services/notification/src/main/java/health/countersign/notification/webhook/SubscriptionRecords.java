@@ -14,13 +14,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The rows of one subscription in the shared table. Keys are {@code <organization>/<id>/<part>}. Values are JSON,
- * encrypted with AES-GCM under a key specific to the subscription. The row key is authenticated too, so a value is not
- * valid in another row.
+ * Reads and writes the rows of one webhook subscription in the Kafka-backed table that all replicas share. Keys are
+ * {@code <organization>/<id>/<part>}. Values are JSON, encrypted with AES-GCM under a key specific to the subscription.
+ * The row key is authenticated too, so a value is not valid in another row.
  *
  * <p>Replicas do not overwrite each other's rows. The definition is written once and holds the initial endpoint,
- * secrets and checkpoint. Any replica writes later endpoints, secrets and commands. Only the leader writes the other
- * rows.
+ * secrets and checkpoint. Any replica writes updated endpoints, secrets and commands. Only the leader replica writes
+ * the other rows.
  */
 final class SubscriptionRecords {
     static final String DEFINITION = "definition";
@@ -72,7 +72,10 @@ final class SubscriptionRecords {
         return start + Character.MAX_VALUE;
     }
 
-    /** Returns the part name of a delivery, zero-padded so that parts sort by number. */
+    /**
+     * Returns the row key suffix of a webhook delivery. The delivery's number is zero-padded, so that the rows sort
+     * numerically.
+     */
     static String part(String kind, long number) {
         return kind + String.format(Locale.ROOT, "%019d", number);
     }
@@ -85,7 +88,10 @@ final class SubscriptionRecords {
         return prefix + part;
     }
 
-    /** Returns the parts that start with the given string, in ascending order. */
+    /**
+     * Lists this subscription's row keys without their common prefix, in ascending order. Only those that then start
+     * with the given string are returned.
+     */
     List<String> parts(String start) {
         return table.rows().subMap(key(start), upperBound(key(start))).keySet().stream()
                 .map(key -> key.substring(prefix.length()))
@@ -117,12 +123,15 @@ final class SubscriptionRecords {
         return table.put(key(part), Optional.of(encrypt(part, value)));
     }
 
-    /** Deletes the definition. The leader then deletes the remaining rows. */
+    /** Deletes the subscription by removing its definition row. The leader replica then deletes its remaining rows. */
     Future<Void> delete() {
         return table.put(key(DEFINITION), Optional.empty());
     }
 
-    /** Returns the subscriber. This method and the following ones require a readable definition. */
+    /**
+     * Returns the creator and filter of the subscription. Like the accessors below, it fails if the subscription's
+     * definition row is missing or cannot be decrypted.
+     */
     Subscriber subscriber() {
         return Subscriber.of(read(DEFINITION).orElseThrow().getJsonObject("subscriber"));
     }

@@ -28,8 +28,8 @@ final class Subscriptions {
     private static final int MAX_DESCRIPTION = 200;
 
     /**
-     * How long before its range a replay starts reading. A step is notified only if the submission of its change is
-     * known.
+     * How long before the requested time range a replay starts reading Kafka. An event in the range produces a
+     * notification only if the earlier proposal of its change has been read.
      */
     private static final Duration REPLAY_LOOKBACK = Duration.ofHours(1);
 
@@ -75,7 +75,8 @@ final class Subscriptions {
     /**
      * Creates a subscription.
      *
-     * @param request the {@code key} and {@code digest} of an idempotent request, which the caller may repeat
+     * @param request the Idempotency-Key ({@code key}) and body hash ({@code digest}), if the request has such a key;
+     *     repeating the request then returns the same subscription
      */
     Future<SubscriptionRecords> create(Subscriber subscriber, StrictObjectReader fields, Optional<JsonObject> request) {
         Endpoint endpoint = Endpoint.of(fields);
@@ -110,7 +111,10 @@ final class Subscriptions {
         return fields.has("secret") ? Optional.of(SigningSecrets.validate(fields.string("secret"))) : Optional.empty();
     }
 
-    /** Stores a new subscription. Creations run one at a time, so that each limit check counts the earlier ones. */
+    /**
+     * Stores a new subscription. Creations run one at a time, so that concurrent requests cannot exceed the
+     * organization's subscription limit.
+     */
     private Future<SubscriptionRecords> createSerially(OrganizationId organization, JsonObject definition) {
         Future<SubscriptionRecords> created = creating.transform(before -> refreshedTable())
                 .compose(open -> {
@@ -181,7 +185,7 @@ final class Subscriptions {
         return rows.write(SubscriptionRecords.SECRETS, next.json()).map(next);
     }
 
-    /** Queues a replay and returns its id. */
+    /** Queues a request to deliver the notifications of a past time range again, and returns the request's id. */
     Future<String> replay(SubscriptionRecords rows, StrictObjectReader fields) {
         Instant now = shared.clock().instant();
         Instant from = time(fields, "from");
@@ -192,7 +196,7 @@ final class Subscriptions {
         }
         Instant oldest = now.minus(shared.retention());
         if (from.isBefore(oldest)) {
-            String detail = "The event log only retains notifications from " + oldest + " onward.";
+            String detail = "Notifications are retained only from " + oldest + " onward. Choose a more recent 'from' time.";
             throw new ProblemException(410, "cursor-expired", "Cursor expired", detail);
         }
         return shared.notifications()
@@ -209,7 +213,7 @@ final class Subscriptions {
         }
     }
 
-    /** Queues a command for the leader and returns its id. */
+    /** Queues a test, replay or resume command for the replica that delivers webhooks, and returns the command's id. */
     Future<String> sendCommand(SubscriptionRecords rows, LeaderCommand command, JsonObject details) {
         int replays =
                 command == LeaderCommand.REPLAY ? rows.checkpoint().replays().size() : 0;

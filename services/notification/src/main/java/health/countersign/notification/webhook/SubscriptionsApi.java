@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /** Handles {@code /v1/subscriptions}: the webhooks of the caller's organization. */
 public record SubscriptionsApi(Notifications notifications, Subscriptions subscriptions) {
-    /** The scope that a token needs in addition to {@code cards:read}. */
+    /** The OAuth scope that a token needs to manage webhook subscriptions, in addition to {@code cards:read}. */
     public static final String SCOPE = "subscriptions:write";
 
     private static final String COLLECTION = "/v1/subscriptions";
@@ -73,8 +73,8 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
     }
 
     /**
-     * Authorizes the caller, runs the operation and sends its response. A subscription outlives the token that created
-     * it, so the read scope alone is not enough.
+     * Checks the caller's scopes and membership, runs the operation and sends its response. It requires {@link #SCOPE}
+     * as well as {@code cards:read}, because a subscription outlives the token that created it.
      */
     private void respond(RoutingContext context, Function<Caller, Future<ApiResponse>> work) {
         BearerAuthHandler.caller(context, "cards:read");
@@ -185,7 +185,7 @@ public record SubscriptionsApi(Notifications notifications, Subscriptions subscr
         String before = context.request().getParam("before", "9".repeat(18));
         String state = context.request().getParam("state", "all");
         if (!before.matches("\\d{1,18}")) {
-            throw Problems.malformed("'before' must be a delivery number.");
+            throw Problems.malformed("'before' must be the 'number' of an entry in the list of deliveries.");
         }
         if (!Set.of("all", "pending", "ended").contains(state)) {
             throw Problems.malformed("'state' must be all, pending or ended.");

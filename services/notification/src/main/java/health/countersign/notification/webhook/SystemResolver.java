@@ -20,7 +20,9 @@ public final class SystemResolver implements Resolver {
     private final Context context;
     private final Map<String, Future<List<InetAddress>>> running = new HashMap<>();
 
-    /** Needs no shutdown, because idle threads terminate automatically. */
+    /**
+     * The threads for blocking DNS lookups. The pool needs no shutdown, because idle threads terminate automatically.
+     */
     private final ExecutorService threads =
             Executors.newCachedThreadPool(new DefaultThreadFactory("webhook-resolver", true));
 

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains this replica's copy of the subscription table, and delivers webhooks while this replica is the leader.
- * After any failure it rebuilds its state from Kafka. The rest of the service does not wait for it. Confined to one
- * Vert.x context.
+ * Runs the webhook feature in one replica. It maintains a local copy of the subscription table, and delivers webhooks
+ * while this replica is the leader. After any failure it rebuilds its state from Kafka. The rest of the service does
+ * not wait for it. Confined to one Vert.x context.
  */
 public final class Webhooks {
     private static final long RETRY_MILLIS = 2_000;
@@ -66,7 +66,10 @@ public final class Webhooks {
      */
     public record Access(KafkaSettings kafka, Secret key, Resolver resolver) {}
 
-    /** Starts in the background. */
+    /**
+     * Starts loading the subscriptions in the background and registers the health check and metrics. If webhooks are
+     * not configured, it only logs that.
+     */
     public void start(ServiceContext platform) {
         if (shared.settings().organization().isEmpty()) {
             LOG.atInfo().log(NOT_CONFIGURED);

@@ -31,7 +31,7 @@ class CursorCodecTest {
         }
     }
 
-    /** An HTTP request line is limited to 24 KiB. */
+    /** The largest cursor must fit in a URL, because an HTTP request line is limited to 24 KiB. */
     @Test
     void cursorWithMaximumLanesFitsInUrl() {
         int lanes = 256;
@@ -92,7 +92,10 @@ class CursorCodecTest {
                 new CursorCodec(otherKey, "a consortium", "a log", TestMembers.LANES), TestMembers.RIVERSIDE, cursor);
     }
 
-    /** The old log's offsets refer to different records, so they do not show what was delivered from the new log. */
+    /**
+     * After the Kafka topics are recreated, an old cursor must decode to a position before all new records, because its
+     * offsets refer to different records.
+     */
     @Test
     void cursorOfDeletedLogStartsBeforeCurrentLog() {
         CursorCodec other = new CursorCodec(KEY, "a consortium", "another log", TestMembers.LANES);

@@ -28,8 +28,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Feeds a script's topics to a sequencer, interleaved in an order that a seed determines, and records the emitted
- * notifications.
+ * Feeds the generated events of a lane to a sequencer and records the emitted notifications. A random seed determines
+ * how the topics are interleaved.
  */
 public final class SequencerDriver {
     /** A time long after every event in a script. */

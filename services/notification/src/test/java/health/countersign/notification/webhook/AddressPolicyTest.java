@@ -13,7 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The policy is a pure function of an address's bytes: nothing here resolves a name or opens a socket. */
+/**
+ * Tests which IP addresses webhooks may be sent to. The tests only pass address bytes; none resolves a name or opens a
+ * socket.
+ */
 class AddressPolicyTest {
     private static final AddressPolicy PUBLIC_ONLY = new AddressPolicy(List.of());
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Uses its own resolver and servers, so every address in this test is on loopback. */
+/** Tests posting to webhook endpoints. It uses its own resolver and servers, so every address is on loopback. */
 class EndpointClientTest {
     private static final Instant NOW = Instant.parse("2026-05-03T10:14:00Z");
 

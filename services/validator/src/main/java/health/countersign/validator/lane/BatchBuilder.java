@@ -31,11 +31,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds the next batch from the waiting changes in order of endorsement, but never places a change before one that it
- * depends on.
+ * Builds a lane's next batch from the approved changes, in the order in which they reached their quorum. It never
+ * places a change before one that it depends on.
  */
 final class BatchBuilder {
-    /** An upper bound on the encoded size of one card sequence number, and also of the name of their list. */
+    /**
+     * An upper bound, in bytes, on the JSON size of one card sequence number. The same allowance covers the name of the
+     * batch field that lists these numbers.
+     */
     private static final int NUMBER_BYTES = 96;
 
     private final LaneStateMachine.Components components;
@@ -53,8 +56,8 @@ final class BatchBuilder {
     }
 
     /**
-     * Drafts the requested epoch transaction if there is one, otherwise a batch if any change is ready. The lane must
-     * have no batch in flight.
+     * Builds the lane's next unsigned transaction. This is the start of a new epoch if one was requested, or else a
+     * batch if any change is ready. Call it only when no earlier batch awaits signatures or commit.
      */
     Optional<InFlightBatch> draft(int maxChanges, LaneOutput output) {
         return components.requestedEpoch().map(this::draftEpoch).or(() -> draftChanges(maxChanges, output));
@@ -83,7 +86,10 @@ final class BatchBuilder {
                         transactions.draft(laneId, openBatch.batch()), List.copyOf(lateRefusals.keySet())));
     }
 
-    /** Returns the waiting changes that no open change can unblock, each with a description of what it waits for. */
+    /**
+     * Returns the approved changes that are stuck, because no pending change can provide what they need. Each is mapped
+     * to a description of what it waits for.
+     */
     Map<ChangeId, String> stuck() {
         Map<ChangeId, String> stuck = new LinkedHashMap<>();
         for (ChangeId id : components.waiting().queue()) {
@@ -144,7 +150,10 @@ final class BatchBuilder {
                     Optional.empty());
         }
 
-        /** Adds a change with its group, and then the changes that were waiting for them, as long as there is room. */
+        /**
+         * Adds a change to the batch, together with the changes that must be committed with it. Then adds the changes
+         * that were waiting for them, as long as there is room.
+         */
         void consider(OpenChange first) {
             Deque<OpenChange> ready = new ArrayDeque<>(List.of(first));
             while (!ready.isEmpty() && !full) {
@@ -196,8 +205,8 @@ final class BatchBuilder {
         }
 
         /**
-         * Returns whether another change in the group has the same touch and base. Two such changes can never both be
-         * committed.
+         * Returns whether another change in the same atomic group modifies the same version of the same item (has an
+         * equal touch). Two such changes can never both be committed.
          */
         private boolean conflictsWithGroup(OpenChange change) {
             return groups.openMembers(change).stream()
@@ -207,8 +216,9 @@ final class BatchBuilder {
         }
 
         /**
-         * Returns whether another change that was endorsed earlier has one of the same bases. A change that depends on
-         * this one is ignored, because the two would otherwise deadlock the card.
+         * Returns whether a competing change reached its quorum earlier. Two changes compete if they modify the same
+         * version of the same item. A competitor that depends on this change is ignored, because each would otherwise
+         * wait for the other.
          */
         private boolean hasEarlierRival(OpenChange change) {
             Header header = change.header();
@@ -220,7 +230,8 @@ final class BatchBuilder {
         }
 
         /**
-         * Returns whether a change or its group depends, directly or transitively, on the given change or its group.
+         * Returns whether {@code change} depends on {@code wanted}, directly or transitively. Changes that must be
+         * committed together are treated as one.
          */
         private boolean waitsFor(OpenChange change, ChangeId wanted) {
             Set<ChangeId> seen = new HashSet<>();
@@ -238,8 +249,8 @@ final class BatchBuilder {
         }
 
         /**
-         * Adds a group if it fits, and returns whether it did. A group that is first in its batch may exceed the
-         * maximum number of changes.
+         * Adds an atomic group of changes to the batch if it fits, and returns whether it did. The first group of a
+         * batch may exceed the maximum number of changes.
          */
         private boolean tryAdd(List<OpenChange> group) {
             List<EndorsedChange> endorsed =

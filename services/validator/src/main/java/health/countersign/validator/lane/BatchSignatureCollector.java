@@ -31,7 +31,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Processes the batch signatures, objections and ledger results for the batch in flight. */
+/**
+ * Collects the organizations' signatures on the batch that awaits commit, and assembles the ledger transaction from
+ * them. Also handles objections to that batch and the ledger's result.
+ */
 final class BatchSignatureCollector {
     private static final String INVALID_SIGNATURE = "InvalidSignature";
 
@@ -50,8 +53,8 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Accepts a batch signature if it is valid for the draft in flight. Assembles the transaction once there are enough
-     * signatures.
+     * Stores an organization's signature if it is valid for the batch that is being signed. Assembles the ledger
+     * transaction once there are enough signatures.
      */
     void onSeal(Seal seal, LaneOutput output) {
         InFlightBatchStore flight = components.flight();
@@ -75,16 +78,16 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Returns the key branches that may sign the draft. Offline keys may sign only an epoch, which is how lost signing
-     * keys are replaced.
+     * Returns the kinds of key that may sign the transaction. Offline recovery keys may sign only a transaction that
+     * starts an epoch, which is how lost signing keys are replaced.
      */
     private static Stream<Branch> branches(InFlightBatch inFlight) {
         return inFlight.draft().batch().amendment().isPresent() ? Stream.of(Branch.values()) : Stream.of(Branch.SEAL);
     }
 
     /**
-     * Records an objection. The draft is abandoned only when the objections make the batch signature policy
-     * unsatisfiable.
+     * Records an organization's signed statement that the proposed batch is invalid. The batch is abandoned only when
+     * too few organizations remain to sign it.
      */
     void onObjection(Objection objection, LaneOutput output) {
         InFlightBatchStore flight = components.flight();
@@ -144,7 +147,7 @@ final class BatchSignatureCollector {
 
     /**
      * Handles a transaction that the ledger refused. It is reassembled with other signatures, or its changes go into a
-     * new draft.
+     * new batch.
      */
     void onRefused(TransactionRefused refused, LaneOutput output) {
         InFlightBatchStore flight = components.flight();
@@ -169,7 +172,8 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Returns whether the organizations that have not been dropped can no longer satisfy the batch signature policy.
+     * Returns whether too few organizations remain to sign the batch, after excluding those whose signatures the ledger
+     * refused.
      */
     private boolean isExhausted() {
         Set<OrganizationId> remaining = new HashSet<>(policy.organizations());
@@ -178,8 +182,8 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Drops the signatures that no longer verify. If all still verify, drops the signatures that were used, one per
-     * attempt.
+     * Excludes the batch signatures that no longer verify, after the ledger reported an invalid signature. If all still
+     * verify, excludes one of the signatures in the refused transaction; each retry excludes another.
      */
     private void dropOffender(InFlightBatch current, InFlightBatchStore.Assembled assembled, LaneOutput output) {
         Set<OrganizationId> invalid = transactions
@@ -217,7 +221,10 @@ final class BatchSignatureCollector {
                 : transactions.recover(current.draft(), seals, verifier);
     }
 
-    /** Republishes the last event about the batch in flight, byte for byte. */
+    /**
+     * Republishes, byte for byte, the last event about the batch that awaits commit: its assembled transaction, or else
+     * the request for signatures.
+     */
     void republish(LaneOutput output) {
         InFlightBatchStore flight = components.flight();
         flight.current()
@@ -252,8 +259,8 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Handles a new lane head, whether from our batch or another. The changes in that batch are committed, and the
-     * others wait again.
+     * Handles the commit of a batch to the lane, whether or not this validator built it. Marks its changes as
+     * committed. Any other changes of the validator's own pending batch wait for the next batch.
      */
     void onCommitted(BatchCommitted committed, LaneOutput output) {
         CommittedLane ledger = components.ledger();
@@ -262,7 +269,7 @@ final class BatchSignatureCollector {
             return;
         }
         if (seq > ledger.seq() + 1) {
-            output.alarm("received a batch commit out of sequence; earlier batches were missed");
+            output.alarm("the validator received a batch commit out of sequence, so it has missed the commits" + " of earlier batches");
         }
         Optional<InFlightBatch> ours = components
                 .flight()
@@ -272,12 +279,16 @@ final class BatchSignatureCollector {
         components.flight().end();
         ledger.advance(committed.position());
         if (committed.changes().isEmpty()) {
-            ledger.markUnsure(); // An epoch, or the publisher has not been upgraded and sees no valid change.
+            // No changes: the transaction starts an epoch, or the validator that reported it is too old to read them.
+            ledger.markUnsure();
         }
         committed.changes().forEach(change -> components.finalizer().commit(change, output));
     }
 
-    /** Ends the batch in flight if the ledger has already filled its position without an event in the log. */
+    /**
+     * Discards the pending batch if the ledger already has a transaction at its position, although no commit event
+     * arrived from Kafka.
+     */
     void endIfOvertaken() {
         CommittedLane ledger = components.ledger();
         components
@@ -293,8 +304,8 @@ final class BatchSignatureCollector {
     }
 
     /**
-     * Queues the refusals that arrived between draft and commit for the next batch, and removes those that this batch
-     * contained.
+     * Queues for the next batch the reviewers' refusals that arrived after the committed batch was built. Removes from
+     * that queue the refusals that the committed batch contained.
      */
     private void carryOverLateRefusals(InFlightBatch committed) {
         components.late().remove(committed.late());

@@ -17,11 +17,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finalizes changes, together with the changes that depend on them. */
+/** Marks changes as committed, rejected or expired, and applies the consequences to the changes that depend on them. */
 record ChangeFinalizer(ChangeStates changes, WaitIndex waiting, CommittedLane ledger) {
     private record Rejected(ChangeId change, Rejection rejection) {}
 
-    /** Rejects an open change, its group, and all changes that depend on them. */
+    /**
+     * Rejects a pending change, the changes that must be committed together with it, and all changes that depend on
+     * them.
+     */
     void reject(ChangeId id, Rejection rejection, LaneOutput output) {
         Deque<Rejected> rejected = new ArrayDeque<>();
         rejected.add(new Rejected(id, rejection));
@@ -34,7 +37,7 @@ record ChangeFinalizer(ChangeStates changes, WaitIndex waiting, CommittedLane le
         }
     }
 
-    /** Expires an open change whose deadline has passed, and rejects the changes that depend on it. */
+    /** Expires a pending change whose deadline has passed, and rejects the changes that depend on it. */
     void expire(OpenChange change, LaneOutput output) {
         Deque<Rejected> rejected = new ArrayDeque<>();
         Event event = new ProposalExpired(
@@ -43,7 +46,10 @@ record ChangeFinalizer(ChangeStates changes, WaitIndex waiting, CommittedLane le
         rejected.forEach(next -> reject(next.change(), next.rejection(), output));
     }
 
-    /** Records that the ledger holds the change. Versions advance, and open changes on the same bases become stale. */
+    /**
+     * Marks a change as committed and makes it the current version of everything that it touches. Pending changes that
+     * modify the same earlier versions become stale.
+     */
     void commit(ChangeId id, LaneOutput output) {
         Optional<OpenChange> open = changes.open(id);
         Optional<FinalOutcome> before = changes.recordedOutcome(id);
@@ -51,7 +57,7 @@ record ChangeFinalizer(ChangeStates changes, WaitIndex waiting, CommittedLane le
             return;
         }
         if (before.isPresent()) {
-            output.alarm("a rejected or expired change was committed");
+            output.alarm("the ledger committed a change that the validator had already marked as rejected or expired");
         }
         Optional<Proposal> proposal = open.map(OpenChange::proposal).or(() -> changes.proposal(id));
         Set<OrganizationId> answered = open.map(OpenChange::answered)
@@ -63,14 +69,17 @@ record ChangeFinalizer(ChangeStates changes, WaitIndex waiting, CommittedLane le
         proposal.ifPresentOrElse(committed -> advanceVersions(committed, output), ledger::markUnsure);
     }
 
-    /** Returns a dependency that is neither committed nor open, such as a proposal from an event log that was lost. */
+    /**
+     * Returns a dependency of the change that is neither committed nor pending, for example because Kafka lost its
+     * proposal.
+     */
     Optional<ChangeId> unknownDependency(OpenChange change) {
         return change.header().dependencies().stream()
                 .filter(need -> !ledger.committed(need) && changes.open(need).isEmpty())
                 .min(Comparator.naturalOrder());
     }
 
-    /** Finalizes the open changes whose outcome follows from the ledger but was not reported in the event log. */
+    /** Commits or rejects the pending changes whose outcome follows from the ledger but was not reported in Kafka. */
     void reconcileWithLedger(LaneOutput output) {
         for (ChangeId id : waiting.open()) {
             changes.open(id).ifPresent(change -> {
@@ -83,7 +92,10 @@ record ChangeFinalizer(ChangeStates changes, WaitIndex waiting, CommittedLane le
         }
     }
 
-    /** Handles the late arrival of a proposal for which only the commit was known. */
+    /**
+     * Handles a proposal that arrives after its change was reported as committed. Updates the versions of everything
+     * that the change touches.
+     */
     void applyLateProposal(Proposal proposal, FinalOutcome outcome, LaneOutput output) {
         if (changes.open(proposal.id()).isPresent()) {
             commit(proposal.id(), output);

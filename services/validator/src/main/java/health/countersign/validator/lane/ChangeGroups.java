@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the groups of open changes that can only be committed together. Each change in a group requires the previous
- * one.
+ * Finds atomic groups among the pending changes. The changes of a group can only be committed together, and each
+ * depends on the previous one.
  */
 record ChangeGroups(ChangeStates changes, WaitIndex waiting) {
 
     /**
-     * Returns the change, or its whole group in order, for inclusion in a batch. Returns an empty list unless all of
-     * them are endorsed.
+     * Returns the changes that must enter a batch together with this one, in order and including itself. Returns an
+     * empty list unless all of them have reached their quorum.
      */
     List<OpenChange> endorsed(OpenChange change) {
         List<OpenChange> all = openMembers(change);
@@ -23,8 +23,8 @@ record ChangeGroups(ChangeStates changes, WaitIndex waiting) {
     }
 
     /**
-     * Returns the order in which the last change of the group was endorsed, or {@code Long.MAX_VALUE} if the group is
-     * not fully endorsed.
+     * Returns the queue position of the change's group: the Kafka log position at which its last member reached its
+     * quorum. Returns {@code Long.MAX_VALUE} if a member has no quorum yet.
      */
     long rank(OpenChange change) {
         return endorsed(change).stream()
@@ -33,12 +33,12 @@ record ChangeGroups(ChangeStates changes, WaitIndex waiting) {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** Returns whether some changes of the group have not arrived from the event log. */
+    /** Returns whether the change belongs to an atomic group of which some changes have not arrived from Kafka. */
     boolean isIncomplete(OpenChange change) {
         return !isComplete(openMembers(change));
     }
 
-    /** Returns the change and the open members of its group, in order. */
+    /** Returns the change and the other pending changes of its atomic group, in order. */
     List<OpenChange> openMembers(OpenChange change) {
         Deque<OpenChange> all = new ArrayDeque<>(List.of(change));
         for (Optional<OpenChange> next = previous(change); next.isPresent(); next = previous(next.get())) {

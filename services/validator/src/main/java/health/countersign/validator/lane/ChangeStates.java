@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Stores the state of each change: open, ended, or known only from review responses so far. */
+/**
+ * Stores the state of each change: pending, final, or known only from review responses that arrived before its
+ * proposal.
+ */
 final class ChangeStates {
     private static final String PROPOSAL = "proposal|";
     private static final String PROGRESS = "progress|";
@@ -49,8 +52,8 @@ final class ChangeStates {
     }
 
     /**
-     * Returns all open changes. If the table has lost a proposal, its responses are set aside until the author resends
-     * it.
+     * Returns all pending changes. If the state store has lost a change's proposal, the review responses to it are set
+     * aside until the author resends the proposal.
      */
     List<OpenChange> allOpen() {
         List<ChangeId> ids = new ArrayList<>();
@@ -67,7 +70,7 @@ final class ChangeStates {
         return ids.stream().flatMap(id -> open(id).stream()).toList();
     }
 
-    /** Returns the proposal of an open change, or of one that ended without being committed. */
+    /** Returns the proposal of a pending, rejected or expired change. */
     Optional<Proposal> proposal(ChangeId id) {
         return table.get(PROPOSAL + id).map(tree -> {
             StrictObjectReader fields = StrictObjectReader.of(tree);
@@ -117,13 +120,14 @@ final class ChangeStates {
         table.put(OUTCOME + id, EventSerializer.of(outcome));
     }
 
-    /** Returns the outcome event of a change that ended without being committed. */
+    /** Returns the event that reported a change as rejected or expired. */
     Optional<Event> outcome(ChangeId id) {
         return table.get(OUTCOME + id).map(EventSerializer::read);
     }
 
     /**
-     * Returns the final outcome of a change according to the event log, unless the ledger shows that it is committed.
+     * Returns the final outcome of a change as reported in Kafka. If the ledger contains the change, the outcome is
+     * always "committed".
      */
     Optional<FinalOutcome> finalOutcome(ChangeId id) {
         Optional<FinalOutcome> received = recordedOutcome(id);

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The committed state of a lane. Its position is that of the last outcome received from the event log. The committed
- * changes are known from the proposals in the log and from the ledger itself, where this process may be ahead of or
- * behind that position.
+ * The validator's view of what is committed in a lane. Its position is the last commit reported in Kafka. It learns
+ * about committed changes both from the proposals in Kafka and from reading the ledger. That reading may be ahead of or
+ * behind the position.
  */
 final class CommittedLane implements LaneState {
     private static final String HEAD = "head";
@@ -58,24 +58,28 @@ final class CommittedLane implements LaneState {
         table.put(HEAD, Map.of("transaction", head, "seq", seq));
     }
 
-    /** Returns whether this process has read the ledger at least up to this position. */
+    /** Returns whether this process has read the ledger at least up to the last commit reported in Kafka. */
     boolean isLedgerRead() {
         return ledger.seq() >= seq;
     }
 
-    /** Records that something was committed whose touches are not known from the event log. */
+    /**
+     * Flags that pending changes must be rechecked against the ledger, because Kafka did not show what a commit
+     * modified.
+     */
     void markUnsure() {
         unsure = true;
     }
 
     /**
-     * Returns whether the ledger may have ended open changes without an event in the log. This is true after a start.
+     * Returns whether changes that are still marked as pending may already be final on the ledger, with no event in
+     * Kafka. This is true after the validator starts.
      */
     boolean isUnsure() {
         return unsure;
     }
 
-    /** Returns whether the ledger is ahead of the outcomes received from the event log. */
+    /** Returns whether the ledger has commits that have not yet been reported in Kafka. */
     boolean isBehind() {
         return ledger.seq() > seq;
     }
@@ -85,7 +89,10 @@ final class CommittedLane implements LaneState {
         return ledger.version() > version;
     }
 
-    /** Advances to the position of the ledger, unless the ledger is moving at this moment. */
+    /**
+     * Advances this view to the ledger's latest transaction and epoch, unless a new transaction arrives during the
+     * call.
+     */
     void catchUp() {
         long newSeq = ledger.seq();
         String transaction = ledger.head();
@@ -124,10 +131,14 @@ final class CommittedLane implements LaneState {
         }
     }
 
-    /** Returns the committed change that superseded this base for the touch key, or a later one. */
+    /**
+     * Returns a committed change that has replaced the version on which the touch is based. It may be the direct
+     * successor or a more recent one.
+     */
     Optional<ChangeId> next(CardId card, Touch touch) {
         return recordedNext(card, touch).or(() -> {
-            // The order matters: a current version that is read after the base check cannot be older than the base.
+            // Check that the base version is committed before reading the current version, so that the current one
+            // cannot be older.
             boolean based =
                     isLedgerRead() && touch.base().map(ledger::committed).orElse(true);
             return based
@@ -141,9 +152,13 @@ final class CommittedLane implements LaneState {
         return table.get(NEXT + onBase(card, touch)).map(id -> new ChangeId((String) id));
     }
 
-    /** Returns whether a change with no unmet dependencies names parties that a handover has since replaced. */
+    /**
+     * Returns whether the change names outdated parties, because the card has since been handed over to other parties.
+     * Returns false while a dependency of the change is not committed.
+     */
     boolean isHandedOver(Header header) {
-        // The order matters: parties that are read after the dependency check cannot be older than the dependencies.
+        // Check the dependencies before reading the card's parties, so that the parties cannot be older than the
+        // dependencies.
         boolean partiesDiffer = version > 1
                 && !header.opensCard()
                 && unmet(header).isEmpty()

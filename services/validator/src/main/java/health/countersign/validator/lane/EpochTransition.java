@@ -10,15 +10,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Carries the open changes into a new epoch. Changes that can continue stay open, and review responses that no longer
- * verify are discarded.
+ * Carries the pending changes into a new epoch. Changes that are still valid stay pending, and review responses whose
+ * signatures no longer verify are discarded.
  */
 record EpochTransition(LaneStateMachine.Components components, ProposalProcessor processor, Epoch epoch) {
 
     void run(LaneOutput output) {
         components.late().retainIf(components.check()::hasValidSignature);
-        // Reject dependencies first. Their dependents then end after them, so that the author proposes them again in
-        // order.
+        // Reject a change before the changes that depend on it, so that the author proposes them again in that order.
         open().filter(change -> components.ledger().unmet(change.header()).stream()
                         .flatMap(need -> components.changes().open(need).stream())
                         .noneMatch(need -> epoch.invalidates(need.header())))

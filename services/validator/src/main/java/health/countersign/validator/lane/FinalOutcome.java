@@ -11,7 +11,8 @@ import java.util.TreeSet;
  * The final outcome of a change.
  *
  * @param answered the organizations whose review responses have been received
- * @param known whether the header of the change is known, so that the versions of its touches have advanced
+ * @param known whether the change's header has been received, which is needed to update the versions of the items that
+ *     it touches
  */
 record FinalOutcome(Kind kind, Set<OrganizationId> answered, boolean known) {
     /** The three ways in which a change can end. */

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The batch that was drafted on top of the lane's head.
+ * A batch that has been built as the lane's next transaction but is not yet committed.
  *
- * @param late the table keys of the late refusals in the batch
+ * @param late the state store keys of the batch's late refusals, which arrived after their changes were committed
  */
 record InFlightBatch(UnsignedTransaction draft, List<String> late) {
     InFlightBatch {

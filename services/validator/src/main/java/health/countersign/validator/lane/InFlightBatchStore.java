@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Stores the single batch in flight, its signatures and objections, and the transaction assembled from them. */
+/**
+ * Stores the lane's single uncommitted batch, the organizations' signatures on it and objections to it, and the
+ * transaction assembled from the signatures.
+ */
 final class InFlightBatchStore {
     /** The id of an assembled transaction and the organizations whose signatures it contains. */
     record Assembled(String id, List<OrganizationId> sealedBy) {
@@ -60,8 +63,8 @@ final class InFlightBatchStore {
     }
 
     /**
-     * Parses a stored draft. A table that has lost part of its changelog may contain a draft of another epoch, which is
-     * ignored.
+     * Parses the stored uncommitted batch. Returns empty if it belongs to another epoch, which can happen after the
+     * state store has lost part of its changelog.
      */
     private static Optional<InFlightBatch> restore(Object tree, LaneTransactions transactions, String laneId) {
         try {
@@ -84,7 +87,7 @@ final class InFlightBatchStore {
                 setbacks(next.position().seq()));
     }
 
-    /** Clears the batch in flight. */
+    /** Removes the uncommitted batch, together with its signatures and objections. */
     void end() {
         if (current.isPresent()) {
             current = Optional.empty();
@@ -102,8 +105,8 @@ final class InFlightBatchStore {
     }
 
     /**
-     * Discards signatures and objections that belong to another draft, and an assembled transaction whose signatures
-     * are lost.
+     * Discards signatures and objections that are not for the current batch. Also discards an assembled transaction if
+     * its signatures are no longer stored.
      */
     void discardInconsistent() {
         Optional<BatchPosition> position = current.map(InFlightBatch::position);
@@ -137,12 +140,12 @@ final class InFlightBatchStore {
         table.get(ASSEMBLED).ifPresent(existing -> table.remove(ASSEMBLED));
     }
 
-    /** Returns the number of drafts for this position in the lane. */
+    /** Returns how many batches have been built for this position in the lane. */
     int attempts(long seq) {
         return counter(seq, "attempts");
     }
 
-    /** Returns the number of drafts for this position that failed without any change being at fault. */
+    /** Returns how many batches for this position in the lane failed without any change being at fault. */
     int setbacks(long seq) {
         return counter(seq, "setbacks");
     }
@@ -182,7 +185,8 @@ final class InFlightBatchStore {
     }
 
     /**
-     * Excludes the signature of an organization from this draft, because the ledger refused the transaction with it.
+     * Excludes an organization's signature from the current batch, because the ledger refused a transaction that
+     * contained it.
      */
     void drop(OrganizationId organization) {
         seals.remove(organization.value());

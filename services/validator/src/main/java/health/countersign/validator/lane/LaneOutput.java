@@ -22,7 +22,7 @@ public final class LaneOutput {
         violations.add(reason);
     }
 
-    /** Raises an alarm about something that honest members do not cause and that an operator should investigate. */
+    /** Raises an alarm for the operator about an event that correctly behaving organizations never cause. */
     void alarm(String message) {
         alarms.add(message);
     }

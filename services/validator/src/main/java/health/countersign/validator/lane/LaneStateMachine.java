@@ -30,8 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The validator's state of one lane and its reaction to each event. Output and state depend only on the table and the
- * event. Not thread-safe.
+ * Holds the validator's state of one lane and updates it for each event. The output and the new state depend only on
+ * the stored state and the event. Not thread-safe.
  */
 public final class LaneStateMachine {
     /** The state that the parts of the state machine share within one epoch. */
@@ -56,7 +56,10 @@ public final class LaneStateMachine {
             return new ChangeGroups(changes, waiting);
         }
 
-        /** Returns the amendment that a member has requested as the next epoch. */
+        /**
+         * Returns the new version of the consortium document that an organization has asked to start the next epoch
+         * with.
+         */
         Optional<Amendment> requestedEpoch() {
             return next.after(rules.version());
         }
@@ -72,12 +75,12 @@ public final class LaneStateMachine {
     private BatchSignatureCollector signatureCollector;
 
     /**
-     * The consortium version under which the open changes were last evaluated. It is not stored, so it resets on
+     * The consortium version under which the pending changes were last evaluated. It is not stored, so it resets on
      * restart.
      */
     private long evaluatedVersion = 1;
 
-    /** Restores the state of a lane from its table alone, without any data from the ledger. */
+    /** Restores the state of a lane from its state store alone, without any data from the ledger. */
     public LaneStateMachine(Consortium consortium, int lane, SignatureVerifier verifier, StateTable table) {
         this(
                 consortium,
@@ -130,9 +133,10 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Processes an event. Events that the validator publishes itself, and those that others only relay, have no effect.
+     * Processes one event of the lane and returns the events and alarms that result. Event types that need no reaction,
+     * such as those that the validator publishes itself, are ignored.
      *
-     * @param logTime the time and position of the event in the log; the position matters only for review responses
+     * @param logTime the time and position of the event in Kafka; the position matters only for review responses
      */
     public LaneOutput process(Event event, LogTime logTime) {
         LaneOutput output = new LaneOutput();
@@ -162,7 +166,7 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Handles a request for a new epoch. The epoch preempts a batch that is not yet assembled, because that batch's
+     * Handles a request to start a new epoch. A batch that is still collecting signatures is abandoned, because its
      * signatures may never arrive or may come from a stolen key.
      */
     private void requestEpoch(Amendment amendment, LaneOutput output) {
@@ -181,7 +185,8 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Ends the changes that the ledger has ended without an event in the log, and moves to the ledger's current epoch.
+     * Finalizes the pending changes whose outcome follows from the ledger but was not reported in Kafka. Then switches
+     * to the ledger's current epoch.
      */
     private void syncWithLedger(LaneOutput output) {
         CommittedLane ledger = components.ledger();
@@ -204,8 +209,8 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Drafts the next batch of at most {@code maxChanges} changes if none is in flight and a change is ready. It first
-     * ends the changes that the ledger has ended without an event in the log.
+     * Builds the next batch of at most {@code maxChanges} changes, if a change is ready and no earlier batch awaits
+     * commit. It first finalizes the changes whose outcome follows from the ledger but was not reported in Kafka.
      */
     public LaneOutput draft(int maxChanges) {
         LaneOutput output = new LaneOutput();
@@ -223,8 +228,8 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Returns whether the lane is idle with work waiting, or the ledger may have ended changes that the event log did
-     * not report.
+     * Returns whether {@link #draft} has work to do: building the next batch, or checking pending changes against the
+     * ledger.
      */
     public boolean mayDraft() {
         return isIdle()
@@ -234,8 +239,8 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Returns whether drafting waits only for this process to read the ledger up to the lane's head. Epochs and card
-     * sequence numbers are known only from the ledger.
+     * Returns whether the next batch is delayed only because this process is not yet in sync with the lane's latest
+     * transaction on the ledger. Epochs and card sequence numbers are known only from the ledger.
      */
     public boolean awaitsLedger() {
         return isIdle()
@@ -252,14 +257,14 @@ public final class LaneStateMachine {
                         || components.requestedEpoch().isPresent());
     }
 
-    /** Returns the position of the batch that is drafted but not yet committed. */
+    /** Returns the position of the batch that has been built but not yet committed. */
     public Optional<BatchPosition> inFlight() {
         return components.flight().current().map(InFlightBatch::position);
     }
 
     /**
-     * Republishes the last event about the batch in flight, because the log may have lost it or the members' responses
-     * to it.
+     * Republishes the last event about the batch that awaits commit, because Kafka may have lost that event or the
+     * organizations' responses to it.
      */
     public LaneOutput republish() {
         LaneOutput output = new LaneOutput();
@@ -267,14 +272,17 @@ public final class LaneStateMachine {
         return output;
     }
 
-    /** Returns the endorsed changes that no open change can unblock, each with a description of what it waits for. */
+    /**
+     * Returns the approved changes that are stuck, because no pending change can provide what they need. Each is mapped
+     * to a description of what it waits for.
+     */
     public Map<ChangeId, String> stuck() {
         return batchBuilder.stuck();
     }
 
     /**
-     * Rejects a change whose dependency or group is missing from the event log. Call it once the missing proposal can
-     * no longer be expected.
+     * Rejects a change that waits for another change whose proposal never arrived from Kafka. Call it once that
+     * proposal can no longer be expected.
      */
     public LaneOutput giveUp(ChangeId id) {
         LaneOutput output = new LaneOutput();
@@ -292,8 +300,8 @@ public final class LaneStateMachine {
     }
 
     /**
-     * Returns how many drafts for the next position failed without any change being at fault. Each failure lengthens
-     * the backoff.
+     * Returns how many attempts at the lane's next batch failed without any change being at fault. Each failure
+     * lengthens the delay before the next attempt.
      */
     public int setbacks() {
         return components.flight().setbacks(components.ledger().seq() + 1);
@@ -309,7 +317,7 @@ public final class LaneStateMachine {
         return components.waiting().nextDeadline();
     }
 
-    /** Returns the current time according to the event log. */
+    /** Returns the current time as derived from the timestamps of the lane's Kafka records. */
     public Instant now() {
         return proposalProcessor.now();
     }

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Stores refusals that arrived after their change was committed. They are included in the next batch. */
+/**
+ * Stores reviewers' refusals that arrived after the refused change was committed. They are recorded on the ledger with
+ * the next batch.
+ */
 final class LateRefusals {
     /** The maximum number of late refusals in one batch, which leaves room for changes. */
     private static final int MAX_REFUSALS = 64;
@@ -25,7 +28,7 @@ final class LateRefusals {
     void add(Refusal refusal, long order) {
         long free = order;
         while (late.has(key(free)) && !refusal.equals(at(free))) {
-            free++; // A truncated log can reuse a position.
+            free++; // After a log truncation, Kafka can reuse an offset.
         }
         late.put(key(free), new ReceivedAnswer(refusal, new LogTime(java.time.Instant.EPOCH, order)).tree());
     }

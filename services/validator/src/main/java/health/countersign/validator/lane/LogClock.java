@@ -8,14 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Derives the current time from a lane's {@code answers} topic, using two clocks: the broker's append time and the
- * sender's timestamp. If the sender gives no timestamp, as in earlier releases, the broker's time is trusted while it
- * advances steadily; after a forward jump it is trusted only once the jump has persisted. As a result, nothing expires
+ * Derives a lane's current time from the records in its {@code answers} topic. Each record has up to two timestamps:
+ * the broker's append time and the sender's time. Senders of earlier releases give none, so the broker's time is then
+ * used alone. In that case a forward jump is trusted only once it has persisted. As a result, no proposal expires
  * because one clock is briefly wrong, and replaying the records yields the same times.
  */
 final class LogClock {
     /**
-     * The largest gap that does not count as a jump. While a deadline is pending, records arrive more often than this.
+     * The largest gap between two record timestamps that is not treated as a clock jump. While a proposal has a
+     * deadline pending, records arrive more often than this.
      */
     private static final Duration MAX_STEADY_GAP = Duration.ofMinutes(10);
 
@@ -41,7 +42,10 @@ final class LogClock {
         return now;
     }
 
-    /** Updates the time from the next record. An earlier time is always trusted, because it cannot expire anything. */
+    /**
+     * Updates the clock from the next record's timestamps. A step backward is always accepted, because it cannot make a
+     * proposal expire.
+     */
     void update(LogTime logTime) {
         Instant appended = logTime.time();
         Optional<Instant> confirmed = logTime.sent().map(sent -> earlier(sent, appended));

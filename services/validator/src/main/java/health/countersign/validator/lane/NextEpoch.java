@@ -4,8 +4,8 @@ import health.countersign.domain.Amendment;
 import java.util.Optional;
 
 /**
- * Stores the amendment whose epoch a member has requested. The lane drafts nothing else until that epoch is on the
- * ledger.
+ * Stores the new version of the consortium document with which an organization has asked to start the next epoch. The
+ * lane builds no other batch until that epoch is on the ledger.
  */
 final class NextEpoch {
     private static final String KEY = "amendment";
@@ -18,7 +18,10 @@ final class NextEpoch {
         this.requested = table.get(KEY).map(Amendment::of);
     }
 
-    /** Returns the requested amendment if it directly follows the given version. */
+    /**
+     * Returns the requested amendment (new version of the consortium document) if it directly follows the given
+     * version.
+     */
     Optional<Amendment> after(long version) {
         return requested.filter(amendment -> amendment.version() == version + 1);
     }
@@ -29,8 +32,8 @@ final class NextEpoch {
     }
 
     /**
-     * Clears the request after the epoch was entered or failed to get its signatures. Changes then continue until
-     * members request it again.
+     * Clears the request for a new epoch, after that epoch has started or failed to get enough signatures. The lane
+     * then resumes committing changes until the next request.
      */
     void clear() {
         if (requested.isPresent()) {

@@ -17,7 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A proposal that has not ended. It waits for review responses or, once endorsed, for its batch.
+ * A proposed change that is not yet committed, rejected or expired. It waits for review responses or, once it has its
+ * quorum, for a batch.
  *
  * @param answers the first valid response of each organization, in log order
  * @param endorsed the log position of the response that completed the quorum

@@ -56,17 +56,17 @@ final class ProposalProcessor {
         this.late = components.late();
     }
 
-    /** Returns the trusted time of the latest record in {@code answers}. */
+    /** Returns the lane's current time, as derived from the record timestamps in the {@code answers} topic. */
     Instant now() {
         return clock.now();
     }
 
     /**
-     * Admits a proposal if its author signed it and it belongs in this lane. A proposal that can never be committed is
-     * rejected immediately.
+     * Accepts a proposal for review if its author signed it and it belongs in this lane. A proposal that can never be
+     * committed is rejected immediately.
      *
-     * @param latest the append time by the later of the broker's and the sender's clock, so that a slow broker clock
-     *     does not cause a rejection
+     * @param latest the broker's or the sender's timestamp of the record, whichever is greater, so that a slow broker
+     *     clock does not cause a rejection
      */
     void onProposal(ProposalSubmitted submitted, Instant latest, LaneOutput output) {
         Proposal proposal = submitted.proposal();
@@ -108,7 +108,10 @@ final class ProposalProcessor {
         }
     }
 
-    /** Republishes the outcome of a change, because a member that resends a message has not received it. */
+    /**
+     * Republishes the event that reported a change as rejected or expired. An organization that resends a message about
+     * the change has evidently missed that event.
+     */
     private void republishOutcome(ChangeId change, FinalOutcome outcome, LaneOutput output) {
         if (!outcome.committed()) {
             changes.end(change, outcome);
@@ -230,7 +233,10 @@ final class ProposalProcessor {
         }
     }
 
-    /** Withdraws a change unless it is already endorsed, because batch signatures may then be in flight. */
+    /**
+     * Rejects a change that its author has withdrawn. Does nothing if the change has reached its quorum, because
+     * organizations may already be signing a batch that contains it.
+     */
     private void withdraw(OpenChange change, LaneOutput output) {
         if (change.endorsed().isEmpty()) {
             changeFinalizer.reject(change.id(), withdrawal(change.proposal()), output);
@@ -242,8 +248,8 @@ final class ProposalProcessor {
     }
 
     /**
-     * Handles a response to a change that has ended. An organization's first refusal after the commit still reaches the
-     * ledger with the next batch.
+     * Handles a review response to a change that is already committed, rejected or expired. If it is an organization's
+     * first response and refuses a committed change, it is recorded with the next batch.
      */
     private void onLateResponse(FinalOutcome outcome, ReviewResponse response, LogTime logTime, LaneOutput output) {
         if (outcome.answered().contains(response.organization())) {
@@ -261,13 +267,15 @@ final class ProposalProcessor {
         policy(change.header())
                 .ifPresentOrElse(
                         policy -> decide(change, policy, output),
-                        // This release never admits such a change, but an earlier one may have.
+                        // The change's approval policy cannot be satisfied. Only an earlier release would have accepted
+                        // it.
                         () -> changeFinalizer.reject(
                                 change.id(), new Rejection.Unsealable(BatchCondition.QUORUM, List.of()), output));
     }
 
     /**
-     * Applies the policy to the responses. The known time may be stale, so expiry is left to the next response or tick.
+     * Decides the change from its approvals and refusals. It does not expire the change, because the lane's last
+     * timestamp may be old; the next response or clock tick does.
      */
     private void decide(OpenChange change, ResolvedPolicy policy, LaneOutput output) {
         Header header = change.header();

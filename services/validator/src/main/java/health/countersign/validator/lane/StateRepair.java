@@ -10,9 +10,10 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * Restores the consistency of a lane's table. When brokers lose their last few seconds, Kafka may let the validator
- * keep writing after the gap. The changelog then lacks some transactions but has later ones, which shows whenever a
- * table is restored from it. Organizations resend the lost messages. A consistent table is left unchanged.
+ * Repairs inconsistencies in a lane's state store after it is restored from its changelog. If the brokers lose their
+ * last few seconds of data, Kafka may let the validator keep writing. The changelog then has a gap: some transactions
+ * are missing, but later ones are present. Organizations resend the lost messages. A consistent store is left
+ * unchanged.
  */
 final class StateRepair {
     private final LaneStateMachine.Components components;
@@ -55,8 +56,8 @@ final class StateRepair {
     }
 
     /**
-     * Restores a drafted change as endorsed, because a change on its way to the ledger must not expire. The draft
-     * contains all the required data.
+     * Restores a change from the uncommitted batch that contains it, and marks it as approved. A change on its way to
+     * the ledger must not expire.
      */
     private void endorse(EndorsedChange drafted) {
         LogTime longAgo = new LogTime(Instant.EPOCH, 0);

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Indexes what each open change waits for: endorsed changes for their batch, the others for their deadline, and all of
- * them for their dependencies and for rivals with the same touches.
+ * Indexes pending changes by what they wait for. Approved changes are queued for a batch, and the others are ordered by
+ * deadline. All are also indexed by their dependencies and by their touches, to find competing changes.
  */
 final class WaitIndex {
     private static final String QUEUE = "queue|";
@@ -54,7 +54,10 @@ final class WaitIndex {
         unmet.forEach(need -> lists.add(NEEDED + need, change.id()));
     }
 
-    /** Returns this queue position, or the next free one. A truncated log can reuse a position. */
+    /**
+     * Returns the given queue position or, if it is taken, the next free one. Positions come from Kafka offsets, which
+     * can repeat after a log truncation.
+     */
     long freePosition(long order) {
         long free = order;
         while (queue.containsKey(free)) {
@@ -96,7 +99,10 @@ final class WaitIndex {
         lists.remove(NEEDED + id);
     }
 
-    /** Removes an ended change from the indexes. The list of its dependents remains. */
+    /**
+     * Removes a committed, rejected or expired change from the indexes. The list of the changes that depend on it
+     * remains.
+     */
     void remove(OpenChange change) {
         Header header = change.header();
         removeDue(change);
@@ -108,7 +114,7 @@ final class WaitIndex {
         header.dependencies().forEach(need -> lists.remove(NEEDED + need, change.id()));
     }
 
-    /** Returns every change that has not ended. */
+    /** Returns every change that is not yet committed, rejected or expired. */
     List<ChangeId> open() {
         List<ChangeId> ids = new ArrayList<>(queue.values());
         due.values().forEach(ids::addAll);
@@ -135,12 +141,15 @@ final class WaitIndex {
         return due.isEmpty() ? Optional.empty() : Optional.of(Instant.ofEpochMilli(due.firstKey()));
     }
 
-    /** Returns the open changes that touch this key on this base. */
+    /**
+     * Returns the pending changes that have this touch, meaning that they modify the same version of the same item on
+     * the card.
+     */
     List<ChangeId> claimants(CardId card, Touch touch) {
         return lists.of(claim(card, touch));
     }
 
-    /** Returns the open changes that depend on the given one. */
+    /** Returns the pending changes that depend on the given one. */
     List<ChangeId> dependents(ChangeId id) {
         return lists.of(NEEDED + id);
     }

@@ -6,20 +6,24 @@ import health.countersign.platform.settings.Default;
 import java.time.Duration;
 
 /**
- * Controls how often the validator drafts batches and requests the time, and how large a batch may be. No decision
- * depends on these settings.
+ * Controls how often the validator builds batches, how large they may be, and how often it requests a tick (a Kafka
+ * record that advances a lane's clock). These settings never affect whether a change is accepted.
  *
  * @param minInterval the minimum time between two batches of a lane; use {@link #REAL_LEDGER} for a real ledger
  * @param maxChanges the maximum number of changes in a batch, 1 to 500
- * @param tick how often to request the time on a lane without responses, once a deadline has passed by the local clock
- * @param idleTick how often to request it while no deadline has passed by the local clock, which may be wrong
+ * @param tick the interval between ticks on a lane without review responses, once a deadline has passed by the local
+ *     clock
+ * @param idleTick the interval between ticks while no deadline has passed by the local clock, which may be wrong
  */
 public record BatchPacingSettings(
         @Default("0ms") Duration minInterval,
         @Default("" + Batch.MAX_CHANGES) int maxChanges,
         @Default("1s") Duration tick,
         @Default("60s") Duration idleTick) {
-    /** The minimum interval for BigchainDB with Tendermint, which works best with few, large transactions. */
+    /**
+     * The minimum time between two batches for BigchainDB with Tendermint, which works best with few, large
+     * transactions.
+     */
     public static final Duration REAL_LEDGER = Duration.ofMillis(500);
 
     private static final Backoff BACKOFF_MILLIS = Backoff.doubling(500, 32_000);
@@ -30,7 +34,7 @@ public record BatchPacingSettings(
         }
     }
 
-    /** Returns the delay before the next draft, in milliseconds, after the given number of failed drafts. */
+    /** Returns the delay in milliseconds before the next batch is built, after the given number of failed attempts. */
     long pauseMillis(int setbacks) {
         long pause = setbacks == 0 ? 0 : BACKOFF_MILLIS.delay(setbacks - 1);
         return Math.max(minInterval.toMillis(), pause);

@@ -5,7 +5,7 @@ import health.countersign.domain.BatchPosition;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** An exponential backoff schedule for republishing a batch that has been in flight for too long. */
+/** An exponential backoff schedule for republishing a batch that has stayed uncommitted for too long. */
 final class BatchResendBackoff {
     private static final Backoff MILLIS =
             Backoff.doubling(TimeUnit.SECONDS.toMillis(10), TimeUnit.MINUTES.toMillis(10));
@@ -17,7 +17,7 @@ final class BatchResendBackoff {
     /**
      * Creates the schedule.
      *
-     * @param before the batch that was in flight before this process took over the lane; it is due immediately
+     * @param before the batch that was uncommitted when this process took over the lane; it is republished immediately
      */
     BatchResendBackoff(Optional<BatchPosition> before) {
         this.batch = before;

@@ -43,8 +43,8 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     private static final Duration IMMEDIATELY = Duration.ofMillis(1);
 
     /**
-     * The retry delay while waiting for the ledger. This process sees a commit on the ledger at about the same time as
-     * in the event log.
+     * The delay before trying again to build a batch while this process is still reading the ledger. It is short
+     * because a commit shows on the ledger at about the same time as in Kafka.
      */
     private static final Duration LEDGER_RETRY_DELAY = Duration.ofMillis(25);
     /**
@@ -154,8 +154,8 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     }
 
     /**
-     * Runs the periodic tick only while a change has a deadline or waits for its batch, because each scheduled run
-     * costs a transaction.
+     * Starts or stops the lane's periodic punctuation. It runs only while a change has a deadline or waits for its
+     * batch, because each run costs a Kafka transaction.
      */
     private void updateTickSchedule() {
         if (machine.nextDeadline().isEmpty()
@@ -189,7 +189,8 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     }
 
     /**
-     * Drafts a batch if possible. If only the pacing prevents it, schedules another attempt for when the pacing allows.
+     * Builds the next batch if possible. If the minimum delay since the last batch has not elapsed, schedules another
+     * attempt for when it has.
      */
     private void draft(long timestamp) {
         long wait = lastDraft + pace.pauseMillis(machine.setbacks()) - context.currentSystemTimeMs();
@@ -233,10 +234,10 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     }
 
     /**
-     * Commits the Kafka transaction if it contains a batch, or has other output and the pause has elapsed. An open
-     * transaction blocks readers from seeing later records in these topics, such as the commit of a batch. The pause is
-     * measured up to the record's append time. Otherwise, if a commit takes longer than the pause, a lagging lane would
-     * read one record per commit and never catch up.
+     * Commits the Kafka transaction at once if it contains a batch. Other output is committed only after a minimum
+     * interval since the last commit. An uncommitted transaction hides later records in its topics from consumers, such
+     * as the event that a batch was committed. The interval is measured up to the input record's append time.
+     * Otherwise, with slow commits, a lagging lane would read one record per commit and never catch up.
      */
     private void commit(Set<String> sinks, long appended) {
         long now = context.currentSystemTimeMs();
@@ -253,8 +254,8 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     }
 
     /**
-     * Forwards the events in as many records as needed. One event can cause many outcomes if many changes depended on
-     * the one that ended.
+     * Forwards the events to the sink in as many Kafka records as needed. There can be many events, because rejecting
+     * one change also rejects all that depend on it.
      */
     private void forward(String sink, List<Event> events, long timestamp) {
         EventCodec.encodeAll(events)
@@ -266,7 +267,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
         LOG.atWarn()
                 .addKeyValue("source", source)
                 .addKeyValue("reason", reason)
-                .log("ignored an event and sent it to the dead-letter topic");
+                .log("skipped an invalid event and sent it to the dead-letter topic");
         byte[] value = record.value() == null ? new byte[0] : record.value();
         DeadLetter letter = DeadLetter.of(null, value, reason, source, "validator");
         context.forward(

@@ -28,7 +28,7 @@ public final class LaneStreams {
     private static final long TRUNCATION_DEBOUNCE_MILLIS = 1_000;
 
     private final Vertx vertx;
-    /** Creates the streams instance, given the callback for a log truncation. */
+    /** The factory for the Kafka Streams instance. Its argument is the callback to run after a log truncation. */
     private final Function<Runnable, KafkaStreams> streamsFactory;
 
     private final LocalStateValidator localState;
@@ -109,8 +109,9 @@ public final class LaneStreams {
     }
 
     /**
-     * Renews the local state marker, or restarts if it is too old. This also covers a process that was suspended for
-     * days, whose state cannot be repaired by reading further.
+     * Records on disk that the local state is up to date. If the previous such record is too old, restarts Kafka
+     * Streams instead. This covers a process that was suspended for days, whose state cannot be repaired by reading
+     * further.
      */
     private void renew() {
         runOrdered(() -> {
@@ -122,9 +123,9 @@ public final class LaneStreams {
     }
 
     /**
-     * Handles a log truncation. State derived from the lost events is missing from the changelog that all other
-     * validators use, so this process restores from the changelog. It does so once for all threads that report the
-     * loss.
+     * Schedules a restore of the local state from the changelog after Kafka has truncated a log. The local state may
+     * reflect lost events, which the other validators will never see. One restore serves all threads that report the
+     * truncation.
      */
     private synchronized void onTruncation() {
         if (!restoring) {

@@ -31,8 +31,8 @@ public final class LaneTopology {
 
     private static final String PROCESSOR = "book";
     /**
-     * The tombstone retention of the changelog. A validator that was down for less than half of this, such as over a
-     * weekend, resumes with its local state.
+     * How long the changelog topic retains Kafka tombstones. A validator that was down for less than half of this time,
+     * such as over a weekend, resumes with its local state.
      */
     private static final Duration TOMBSTONE_RETENTION = Duration.ofDays(7);
 

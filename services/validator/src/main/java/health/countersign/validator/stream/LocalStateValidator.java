@@ -75,9 +75,9 @@ final class LocalStateValidator {
     }
 
     /**
-     * Records that the running lanes are in contact with Kafka.
+     * Writes the current time to a marker file, to record that lane processing is still in contact with Kafka.
      *
-     * @return false if they were out of contact for so long that the local state can no longer be trusted
+     * @return false if the last contact was so long ago that the local state can no longer be trusted
      * @throws KafkaException if Kafka does not respond
      */
     boolean renew() {
@@ -93,8 +93,8 @@ final class LocalStateValidator {
     }
 
     /**
-     * Returns whether the marker matches the topic and is younger than half the tombstone retention. The other half is
-     * reserved for reading the rest of the changelog.
+     * Returns whether the local marker file names this changelog topic and is younger than half of the topic's
+     * tombstone retention. The other half leaves time to read the rest of the changelog.
      */
     private boolean isMarkerValid(Admin admin, TopicDescription topic, Optional<String> marker) {
         return marker.map(text -> text.split(" ", 2))
@@ -171,7 +171,8 @@ final class LocalStateValidator {
     }
 
     /**
-     * Prevents further writes, even by a renewal in progress, because another process may own the directory by then.
+     * Prevents any further write to the marker file, even by a call already in progress, because another process may
+     * take over the state directory.
      */
     synchronized void release() {
         released = true;

@@ -17,7 +17,7 @@ import org.apache.kafka.streams.StreamsConfig;
  * @param threads the number of lanes that are processed in parallel
  * @param standbys the number of standby replicas of each lane's state on other processes
  * @param commit the maximum delay until published events are visible; batches are committed immediately
- * @param session how long a dead process keeps its lanes
+ * @param session how long it takes until the lanes of a dead process are reassigned
  */
 public record StreamsSettings(
         Path directory,
@@ -61,8 +61,8 @@ public record StreamsSettings(
         properties.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, commit.toMillis());
         // The cache writes a key once per commit even if it changes several times. Published events do not wait for it.
         properties.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, CACHE_BYTES);
-        // A poll returns as soon as records arrive. Empty polls have a cost, and only the commit waits for a poll to
-        // end.
+        // Poll for as long as the commit interval, because empty polls have a cost. This delays only commits; a poll
+        // returns as soon as records arrive.
         properties.put(StreamsConfig.POLL_MS_CONFIG, commit.toMillis());
         // Process the available records in order of append time, without waiting for records that the brokers do not
         // have yet.
@@ -92,10 +92,11 @@ public record StreamsSettings(
         properties.put(StreamsConfig.producerPrefix(ProducerConfig.COMPRESSION_TYPE_CONFIG), "none");
         properties.put(
                 StreamsConfig.producerPrefix(ProducerConfig.MAX_REQUEST_SIZE_CONFIG), KafkaSettings.MAX_MESSAGE_BYTES);
-        // Brokers do not know a producer until its first request completes, and reject any requests that follow in the
-        // meantime.
+        // Send one request at a time. Brokers reject a new producer's further requests until its first one has
+        // completed.
         properties.put(StreamsConfig.producerPrefix(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION), 1);
-        // A transaction that a dead process left open hides later records until this timeout.
+        // Limit transactions to the session timeout. A transaction that a dead process left open hides later records
+        // until it times out.
         properties.put(
                 StreamsConfig.producerPrefix(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG), (int) session.toMillis());
     }

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks endorsed changes that cannot go into a batch and no longer have a deadline. Members approve only changes whose
- * dependencies they have seen, so a stuck change raises an alarm after a few minutes. Much later it is given up,
- * because the missing dependency will not arrive.
+ * Tracks approved changes that cannot go into a batch because a dependency is missing. Approved changes never expire.
+ * Organizations approve only changes whose dependencies they have seen, so a stuck change raises an alarm after five
+ * minutes. After an hour it is rejected, because the dependency will not arrive.
  */
 final class StuckChanges {
     private static final Logger LOG = LoggerFactory.getLogger(StuckChanges.class);
@@ -41,7 +41,7 @@ final class StuckChanges {
     /**
      * Checks for stuck changes at most once a minute, however often it is called.
      *
-     * @return the changes to give up
+     * @return the changes that have been stuck for so long that the caller should reject them
      */
     List<ChangeId> check(LaneStateMachine machine, long now) {
         if (now - lastCheck < CHECK_INTERVAL_MILLIS) {

@@ -16,25 +16,28 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Tracks the verified transactions of one lane, which of them have been reported to the event log, and the callers that
- * wait for later ones. Confined to one Vert.x context, except that verification runs on worker threads, one transaction
- * at a time.
+ * Verifies the committed transactions of one lane and tracks which of them have been reported to Kafka. Callers can
+ * wait for the lane to reach a position. Confined to one Vert.x context, except that verification runs on worker
+ * threads, one transaction at a time.
  */
 final class CommitReporter {
     /**
-     * The number of reported events that are retained for reporting again after a log truncation. A truncation never
-     * loses this many events of one lane.
+     * The number of published events that are retained, so that they can be published again after a Kafka log
+     * truncation. A truncation never loses this many events of one lane.
      */
     private static final int RETAINED_EVENTS = 1_000;
 
     private final Vertx vertx;
     private final VerifiedLane verifiedLane;
     private final Map<String, BatchCommitted> reported = new HashMap<>();
-    /** The outcome events by lane position, including those of the most recently reported positions. */
+    /**
+     * The events that report each commit, by the transaction's position in the lane. The most recently published ones
+     * are included.
+     */
     private final NavigableMap<Long, List<Event>> events = new TreeMap<>();
 
     private final NavigableMap<Long, List<Promise<Void>>> waiting = new TreeMap<>();
-    /** The offset of the outcome that reported each lane position. */
+    /** For each position in the lane, the Kafka offset of the event that reported its commit. */
     private final NavigableMap<Long, Long> offsets = new TreeMap<>();
 
     private final String head;
@@ -58,12 +61,15 @@ final class CommitReporter {
         return verifiedLane.verifiedState();
     }
 
-    /** Returns the last transaction that no longer needs to be delivered. */
+    /** Returns the id of the transaction after which reading the lane from the ledger resumes. */
     String head() {
         return head;
     }
 
-    /** Returns the offset from which the outcomes must be read, given the offset range of the outcomes partition. */
+    /**
+     * Returns the offset at which to resume reading the lane's partition of the {@code outcomes} topic, given the
+     * partition's offset range.
+     */
     long startOffset(OffsetRange outcomes) {
         long last = verifiedLane.snapshot().reportedOffset();
         sameLog = seq == 0 || (last < outcomes.oldest() && outcomes.oldest() > 0);
@@ -71,14 +77,14 @@ final class CommitReporter {
     }
 
     /**
-     * Returns whether this event log reported the snapshot's head, or has since expired that record. A different log,
-     * such as a recreated one, needs all commits reported again.
+     * Returns whether the Kafka topic is the one to which the stored snapshot's last commit was reported. That record
+     * is either still there or has expired. A recreated topic needs all commits reported again.
      */
     boolean isSameLog() {
         return sameLog;
     }
 
-    /** Records that the event log contains this outcome at this offset. */
+    /** Records that Kafka contains this commit event at this offset. */
     void onReported(BatchCommitted committed, long offset) {
         long at = committed.position().seq();
         sameLog |= committed.position().transaction().equals(head);
@@ -95,7 +101,10 @@ final class CommitReporter {
         reportedUpTo = Math.min(reportedUpTo, offsets.isEmpty() ? settled : offsets.lastKey());
     }
 
-    /** Returns the position up to which commits were reported so long ago that the event log will not lose them. */
+    /**
+     * Drops the oldest published events from memory. Returns the lane position up to which commits were published so
+     * long ago that a Kafka truncation will not lose them.
+     */
     private long settle() {
         while (size > RETAINED_EVENTS && events.firstKey() <= reportedUpTo) {
             Map.Entry<Long, List<Event>> oldest = events.pollFirstEntry();
@@ -114,8 +123,8 @@ final class CommitReporter {
         Future<List<Event>> outcomeEvents = vertx.executeBlocking(
                 () -> {
                     verifiedLane.persistUpTo(position, offset);
-                    // An outcome without valid changes may be an epoch, or a batch that the reporting validator could
-                    // not read.
+                    // Verify in full if the commit event is missing or lists no changes. It may be for an epoch, or
+                    // from a validator that could not read the batch.
                     return outcome == null || outcome.changes().isEmpty()
                             ? verifiedLane.verifyAndApply(tx, height)
                             : verifiedLane.replay(tx, outcome);
@@ -134,7 +143,10 @@ final class CommitReporter {
         });
     }
 
-    /** Returns the number of transactions after the genesis that the ledger has delivered. */
+    /**
+     * Returns how many transactions of the lane have been read from the ledger, not counting the lane's first (genesis)
+     * transaction.
+     */
     long seq() {
         return seq;
     }

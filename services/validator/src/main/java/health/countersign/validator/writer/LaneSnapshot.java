@@ -24,9 +24,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** One lane in {@link LaneSnapshots}, up to a transaction that has been reported to the event log. */
+/**
+ * The locally stored state of one lane, up to a transaction whose commit has been reported to Kafka. It is stored in
+ * {@link LaneSnapshots}.
+ */
 final class LaneSnapshot implements LaneState {
-    /** The offset of an outcome that was reported so long ago that the event log no longer has it. */
+    /** The placeholder offset for a commit event that is so old that Kafka no longer has it. */
     static final long NO_OFFSET = -1;
 
     private static final String ALL = "*";
@@ -57,14 +60,14 @@ final class LaneSnapshot implements LaneState {
     }
 
     /**
-     * Returns whether the whole snapshot was verified by a release that supports epochs. Earlier releases treat epochs
-     * as faults.
+     * Returns whether the whole snapshot was verified by a release that supports epochs. Earlier releases treat a
+     * transaction that starts an epoch as invalid.
      */
     boolean knowsEpochs() {
         return seq == 0 || lanes.get(key("judged", "")).equals(Optional.of(head));
     }
 
-    /** Returns the amendments that led to the lane's current version, in order. */
+    /** Returns the amendments to the consortium document that this lane has applied, oldest first. */
     List<Amendment> amendments() {
         return LongStream.rangeClosed(2, version)
                 .mapToObj(each ->
@@ -75,11 +78,11 @@ final class LaneSnapshot implements LaneState {
     }
 
     /**
-     * A transaction that follows the head.
+     * A verified transaction that comes after the snapshot's last one.
      *
      * @param seq its position in the lane
      * @param changes its valid changes
-     * @param entered the amendment, if the transaction is an epoch
+     * @param entered the new version of the consortium document, if the transaction starts an epoch
      */
     record Step(String transaction, long seq, List<Proposal> changes, Optional<Amendment> entered) {
         /** Applies this transaction to a lane. */
@@ -93,7 +96,7 @@ final class LaneSnapshot implements LaneState {
     /**
      * Advances the snapshot by these transactions.
      *
-     * @param offset the offset of the outcome that reported the last one, or {@link #NO_OFFSET}
+     * @param offset the Kafka offset of the event that reported the last transaction's commit, or {@link #NO_OFFSET}
      */
     void advance(List<Step> steps, long offset) {
         Step last = steps.get(steps.size() - 1);
@@ -139,12 +142,18 @@ final class LaneSnapshot implements LaneState {
         return key("current", card.value() + "|" + touched.hex());
     }
 
-    /** Builds a storage key. The genesis prefix separates the lanes of different consortiums. */
+    /**
+     * Builds a storage key. It starts with the id of the lane's first transaction, which separates the lanes of
+     * different consortiums.
+     */
     private String key(String kind, String of) {
         return genesis + "|" + kind + "|" + of;
     }
 
-    /** Returns the offset of the outcome that reported the head, or {@link #NO_OFFSET}. */
+    /**
+     * Returns the Kafka offset of the event that reported the commit of the snapshot's last transaction, or {@link
+     * #NO_OFFSET}.
+     */
     long reportedOffset() {
         return reportedOffset;
     }

@@ -34,7 +34,9 @@ final class LaneSnapshots implements AutoCloseable {
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
             .setKeepLogFileNum(2);
     private final WriteOptions writeOptions = new WriteOptions();
-    /** Guards against use after close, which makes RocksDB crash the whole process. */
+    /**
+     * The lock that prevents use of the database after it is closed, which would make RocksDB crash the whole process.
+     */
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
     private RocksDB db;
@@ -70,8 +72,7 @@ final class LaneSnapshots implements AutoCloseable {
             }
             LOG.atWarn()
                     .setCause(e)
-                    .log("the local lane snapshots are corrupt; rereading the lanes from their genesis"
-                            + " transactions");
+                    .log("the local lane snapshots are corrupt; rereading all lanes from the start of the ledger");
             RocksDB.destroyDB(directory.toString(), options);
             return RocksDB.open(options, directory.toString());
         }

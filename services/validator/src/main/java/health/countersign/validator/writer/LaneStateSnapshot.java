@@ -21,8 +21,8 @@ final class LaneStateSnapshot implements LaneState {
     }
 
     /**
-     * Replaces the state with an equivalent one that holds less in memory. Readers are blocked meanwhile, because the
-     * underlying snapshot moves and changes would be counted twice.
+     * Replaces the in-memory state with a smaller, equivalent one. Readers are blocked meanwhile: changes move from
+     * memory to the disk snapshot, and a reader could count them twice.
      */
     synchronized void replace(Supplier<LaneOverlay> replacement) {
         state = replacement.get();

@@ -41,9 +41,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Posts assembled transactions to the ledger and reports its commits to the event log. Every process follows every lane
- * and tracks what has been reported, but it posts and reports only for the {@code batches} partitions assigned to it.
- * The next owner of a lane derives the remaining work from the ledger and the log.
+ * Posts signed transactions to the ledger and reports the ledger's commits to Kafka. Every validator process reads
+ * every lane and tracks what has been reported. It posts and reports only for its assigned partitions of the {@code
+ * batches} topic. The next owner of a lane derives the remaining work from the ledger and Kafka.
  */
 public final class LedgerWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LedgerWriter.class);
@@ -95,8 +95,8 @@ public final class LedgerWriter {
     }
 
     /**
-     * Reads the outcomes that follow the stored snapshots. The result is false if the snapshots belong to a different
-     * event log.
+     * Reads the {@code outcomes} topic from where the stored lane snapshots end. The result is false if the snapshots
+     * do not match the topic, for example because it was recreated.
      */
     private Future<Boolean> readOutcomes(String group) {
         return vertx.executeBlocking(verifiedLanes::read).compose(read -> {
@@ -118,7 +118,7 @@ public final class LedgerWriter {
     }
 
     private Future<Boolean> resetAndReadOutcomes(String group) {
-        LOG.atWarn().log("the Kafka topics were recreated; rereading the lanes from their genesis transactions");
+        LOG.atWarn().log("the Kafka topics were recreated; rereading all lanes from the start of the ledger");
         return reader.close()
                 .compose(v -> vertx.executeBlocking(Executors.callable(verifiedLanes::reset)))
                 .compose(v -> readOutcomes(group));
@@ -236,7 +236,7 @@ public final class LedgerWriter {
         return lanes.get(lane).state();
     }
 
-    /** Returns the epochs of lane 0 as far as this process has verified it. */
+    /** Returns the consortium's epochs, which are read from lane 0, as far as this process has verified that lane. */
     public Epochs epochs() {
         return verifiedLanes.epochs();
     }

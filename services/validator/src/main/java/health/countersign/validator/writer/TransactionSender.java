@@ -24,8 +24,8 @@ final class TransactionSender {
     private static final Backoff COMMIT_WAIT_MILLIS = Backoff.doubling(3_000, 12_000);
 
     /**
-     * The maximum is low, so that a ledger that returns after an hour is retried within seconds. Until then, each lane
-     * sends only one request at a time.
+     * The backoff between failed attempts to post. Its maximum is low, so that a ledger that returns after an hour is
+     * retried within seconds. Until then, each lane sends only one request at a time.
      */
     private static final Backoff RETRY_MILLIS = Backoff.doubling(250, 4_000);
 
@@ -60,8 +60,8 @@ final class TransactionSender {
     }
 
     /**
-     * Starts posting. The result is empty once any transaction fills this position of the lane, or contains the
-     * permanent refusal.
+     * Starts posting the transaction. The future yields empty once this or another transaction is committed at its
+     * position in the lane. It yields the ledger's error if the ledger refuses permanently.
      */
     Future<Optional<LedgerRefused>> start() {
         long seq = assembled.batch().seq();
@@ -115,7 +115,7 @@ final class TransactionSender {
                 .addKeyValue("sent", sent)
                 .addKeyValue("seconds", elapsed.toSeconds())
                 .addKeyValue("failure", failure.getClass().getSimpleName())
-                .log("the outcome of a transaction is unknown; querying the ledger again");
+                .log("the ledger did not confirm or refuse a posted transaction; querying the ledger again");
         retryAfter(pauseMillis(sent));
     }
 
@@ -130,7 +130,10 @@ final class TransactionSender {
         }
     }
 
-    /** Posts again unless the transaction is already committed, in which case the lane follower will reach it soon. */
+    /**
+     * Looks up the transaction on the ledger and posts it again if it is missing. If it is already committed, waits for
+     * the lane's reader to reach it.
+     */
     private void lookUp() {
         ledger.find(tx.id()).onComplete(found -> {
             if (found.succeeded() && found.result().isPresent()) {

@@ -49,10 +49,10 @@ final class VerifiedLane {
     }
 
     /**
-     * Advances the snapshot to a position that has been reported to the event log, so that it need not be verified
-     * again.
+     * Saves the lane's state to disk up to a position whose commit has been reported to Kafka, so that it need not be
+     * verified again.
      *
-     * @param offset the offset of the outcome that reported this position, or {@link LaneSnapshot#NO_OFFSET}
+     * @param offset the Kafka offset of the event that reported this commit, or {@link LaneSnapshot#NO_OFFSET}
      */
     void persistUpTo(long seq, long offset) {
         List<LaneSnapshot.Step> persistable =
@@ -67,7 +67,7 @@ final class VerifiedLane {
                 return current();
             });
         } catch (UncheckedIOException e) {
-            LOG.atWarn().setCause(e).log("failed to store the position of a lane; retrying with the next batch");
+            LOG.atWarn().setCause(e).log("failed to save a lane's verified state to disk; retrying with the next batch");
             return;
         }
         state = current();
@@ -79,7 +79,10 @@ final class VerifiedLane {
         return current;
     }
 
-    /** Verifies and applies a transaction. Returns its outcome events: the batch first, then each valid change. */
+    /**
+     * Verifies and applies a transaction. Returns the events that report its commit: one for the batch, then one for
+     * each valid change.
+     */
     List<Event> verifyAndApply(Transaction tx, long height) {
         long before = state.version();
         TransactionVerdict verdict = verify(tx);
@@ -97,7 +100,7 @@ final class VerifiedLane {
                             "fault",
                             verdict.violation()
                                     .map(violation -> violation.code())
-                                    .orElse("one or more of its changes are invalid"))
+                                    .orElse("the transaction contains one or more invalid changes"))
                     .log("a committed transaction failed verification, although members signed it");
         }
         recordStep(
@@ -129,7 +132,10 @@ final class VerifiedLane {
         }
     }
 
-    /** Applies a transaction whose valid changes were already reported, and returns the same outcome events as then. */
+    /**
+     * Applies a transaction without verifying it again, using the valid changes listed in its earlier commit event.
+     * Returns the same events that reported the commit then.
+     */
     List<Event> replay(Transaction tx, BatchCommitted reported) {
         List<Proposal> changes = changes(tx, Set.copyOf(reported.changes()));
         changes.forEach(state::apply);

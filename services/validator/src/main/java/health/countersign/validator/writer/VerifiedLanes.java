@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** All verified lanes of a consortium, resumed from this process's stored snapshots. All methods block. */
+/**
+ * Opens the verified state of all lanes of a consortium from the snapshots on this process's disk. All methods block.
+ */
 public final class VerifiedLanes implements AutoCloseable {
     private final Consortium consortium;
     private final LedgerVerifier verifier;
@@ -56,7 +58,7 @@ public final class VerifiedLanes implements AutoCloseable {
         return verifier.epochs();
     }
 
-    /** Deletes the snapshots, so that every lane starts again from its genesis. */
+    /** Deletes the snapshots, so that every lane is verified again from its first transaction. */
     void reset() {
         store.clear();
     }

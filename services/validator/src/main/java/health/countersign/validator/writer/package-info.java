@@ -1,6 +1,6 @@
 /**
- * The ledger writer. It posts the exact bytes that were written ahead to the event log and trusts only the ledger. It
- * follows every lane, verifies the transactions as all members do, and reports each commit in {@code outcomes},
- * regardless of who posted it.
+ * The ledger writer. It takes signed transactions from Kafka and posts their exact bytes to the ledger. Only the ledger
+ * decides what is committed: the writer reads and verifies every lane, as all organizations do. It reports each commit
+ * in the {@code outcomes} topic, regardless of who posted it.
  */
 package health.countersign.validator.writer;

@@ -316,8 +316,8 @@ class LaneEpochTest {
     }
 
     /**
-     * Signs the draft with every member's key for the given use. Returns the most recently assembled transaction, or
-     * null if there is none.
+     * Signs the batch with each organization's key of the kind named by {@code use}. Returns the most recently
+     * assembled transaction, or null if there is none.
      */
     private TransactionAssembled seal(BatchDrafted drafted, String use) {
         BatchPosition position = drafted.batch();

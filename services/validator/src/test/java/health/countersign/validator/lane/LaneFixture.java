@@ -56,7 +56,7 @@ final class LaneFixture {
                 new Epochs(members.consortium(), ValidatorMembers.ED25519));
     }
 
-    /** Simulates a crash, in which everything but the table is lost. */
+    /** Simulates a crash and restart of the validator, in which only the lane's state store survives. */
     void reopen() {
         machine = open();
     }
@@ -88,7 +88,7 @@ final class LaneFixture {
         return proposal;
     }
 
-    /** Submits the opening of the card. */
+    /** Submits the proposal that creates the test's card. */
     Proposal submitOpening() {
         return submit(members.opening(card, LATER));
     }
@@ -125,7 +125,7 @@ final class LaneFixture {
         return process(response.event());
     }
 
-    /** Opens the card and its medical section and commits both. Returns the proposal that starts the section. */
+    /** Creates the card and its medical section and commits both. Returns the proposal that starts the section. */
     Proposal openCard() {
         Proposal opening = submit(members.opening(card, LATER));
         endorse(opening);

@@ -62,8 +62,8 @@ class LaneStateMachineTest {
     }
 
     /**
-     * An earlier release may have admitted a change that this one rejects immediately. That state must not block the
-     * lane.
+     * An earlier release may have stored as pending a change that the current release rejects immediately. Such a
+     * change must not block the lane.
      */
     @Test
     void anOpenChangeThatItsPartiesCannotEndorseIsRejectedWithTheNextAnswer() {
@@ -184,7 +184,10 @@ class LaneStateMachineTest {
         assertThat(lane.maybeDrafted()).isEmpty();
     }
 
-    /** The dependent change was signed before the log showed the other one, which then reached its quorum last. */
+    /**
+     * Two changes modify the same resource, and one depends on the other. The dependency must be committed first,
+     * although it reached its quorum last.
+     */
     @Test
     void aChangeIsNotParkedBehindOneThatNeedsIt() {
         Proposal keys = lane.openCard();

@@ -104,7 +104,10 @@ class LostLogTest {
         assertThat(lane.machine.waiting()).isZero();
     }
 
-    /** A truncated log can reuse a position for another review response. */
+    /**
+     * After a Kafka log truncation, two review responses can have the same offset. Both changes must still enter the
+     * batch.
+     */
     @Test
     void draftsBothChangesEndorsedAtSameLogPosition() {
         lane.commitUnreported(opening, keys);

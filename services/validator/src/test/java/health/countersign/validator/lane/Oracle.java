@@ -28,7 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks a finished scenario from its records alone, with deliberately slow and simple logic. */
+/**
+ * Checks the results of a random lane scenario from its recorded events alone, with deliberately slow and simple logic.
+ */
 final class Oracle {
     private final RandomLaneScenario scenario;
     private final BatchValidator check;
@@ -78,7 +80,10 @@ final class Oracle {
         scenario.proposals.values().forEach(this::verify);
     }
 
-    /** Asserts that each ended change has exactly one distinct outcome event, although it may be republished. */
+    /**
+     * Asserts that the given number of distinct events of this type was published, one per change. Identical repeats
+     * are allowed.
+     */
     private void assertOneOutcomeEach(Class<? extends Event> kind, int changes) {
         assertThat(Set.copyOf(scenario.lane.published(kind)))
                 .as("each change has one %s", kind.getSimpleName())
@@ -143,8 +148,8 @@ final class Oracle {
     }
 
     /**
-     * Returns whether the proposal has an open dependency, lacks its section's keys, or is blocked by a conflicting
-     * open change.
+     * Returns whether the proposal has a valid reason to wait: a pending dependency, a conflicting pending change, or
+     * section keys that are not yet committed.
      */
     private boolean waitsForAReason(Proposal proposal) {
         Header header = proposal.header();

@@ -36,8 +36,8 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * A random history of a lane: members propose, review, sign and object, a ledger commits, and the topics are read in
- * turn.
+ * Simulates a lane with random events. Organizations propose and review changes and sign or object to batches, a ledger
+ * commits them, and the topics are read in turn.
  */
 final class RandomLaneScenario {
 
@@ -95,7 +95,7 @@ final class RandomLaneScenario {
         }
     }
 
-    /** Delivers all pending records and lets the ledger commit until the lane is quiet. */
+    /** Delivers all pending records and commits batches until the state machine publishes no more events. */
     void settle() {
         append(1, new Ticked(0));
         int quiet = 0;
@@ -228,7 +228,8 @@ final class RandomLaneScenario {
     }
 
     /**
-     * Makes the members commit a competing batch for the same head, with some of the changes, bypassing the validator.
+     * Commits a competing batch at the same lane position as the given one, with some of its changes, bypassing the
+     * validator.
      */
     private void overtake(BatchDrafted drafted) {
         Batch batch = lane.members.batch(drafted);
@@ -257,7 +258,7 @@ final class RandomLaneScenario {
         }
     }
 
-    /** Commits the batch if it is the first to spend the head, and reports the commit once or twice. */
+    /** Commits the batch if it directly follows the lane's latest transaction, and reports the commit once or twice. */
     private void commit(Batch batch, health.countersign.domain.BatchPosition position) {
         String head = committed.isEmpty() ? lane.members.consortium().lanes().get(0) : id(committed.size());
         if (!batch.parent().equals(head)) {

@@ -86,7 +86,10 @@ class StateRepairTest {
         assertThat(lane.machine.waiting()).isEqualTo(1);
     }
 
-    /** Opens a card and writes to it. Of two changes to one entry, one is stale, and a third change is refused. */
+    /**
+     * A scenario that creates a card and writes to it. Two changes compete for one resource, so one becomes stale.
+     * Reviewers refuse a third change.
+     */
     private static final class CardScenario {
         private static final List<OrganizationId> SEALERS = List.of(NORTH, SOUTH, INSURER);
 
@@ -149,7 +152,7 @@ class StateRepairTest {
             drafted = lane.published(BatchDrafted.class).stream().reduce((earlier, later) -> later);
         }
 
-        /** Commits the first assembled transaction that spends the ledger's head. */
+        /** Commits the first assembled transaction that directly follows the lane's latest one. */
         private void commit() {
             lane.published(TransactionAssembled.class).stream()
                     .filter(assembled -> assembled.batch().seq() == lane.ledgerLane.seq() + 1)
@@ -178,7 +181,10 @@ class StateRepairTest {
             lane.table.dropWrites(false);
         }
 
-        /** Restores the table from the changelog and discards all earlier output except the drafts. */
+        /**
+         * Restores the state store from its changelog. Discards all events published so far, except {@code
+         * BatchDrafted}.
+         */
         void restore() {
             lane.table.restore();
             lane.reopen();

@@ -203,7 +203,10 @@ class LaneTopologyTest {
         assertThat(metrics.get("countersign.validator.stuck").gauge().value()).isZero();
     }
 
-    /** Otherwise the stale gauge values would trigger alerts for as long as this process runs. */
+    /**
+     * A validator must reset the gauges of a lane that it loses. Stale values would trigger alerts for as long as the
+     * process runs.
+     */
     @Test
     void resetsGaugesWhenLaneMovesToAnotherValidator() {
         assertThat(metrics.get("countersign.validator.waiting").gauge().value()).isZero();
@@ -213,7 +216,7 @@ class LaneTopologyTest {
         driver.close();
 
         assertThat(metrics.get("countersign.validator.waiting").gauge().value()).isZero();
-        start(); // The driver is closed again after each test.
+        start(); // Start a new test driver, because the teardown closes it again.
     }
 
     private void advanceClock(Duration time) {

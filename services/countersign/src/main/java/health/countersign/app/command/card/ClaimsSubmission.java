@@ -99,8 +99,8 @@ record ClaimsSubmission(Console console, CallerOptions caller, Duration timeout,
     }
 
     /**
-     * Posts the file repeatedly until no claim is queued or the timeout expires. Posting the same file again has no
-     * further effect.
+     * Posts the claim file repeatedly until the gateway has attempted to deliver every claim, or the timeout expires.
+     * The gateway ignores claims that it has already received.
      */
     private Response postAndAwait(Gateway gateway, Buffer file) {
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -161,8 +161,8 @@ record ClaimsSubmission(Console console, CallerOptions caller, Duration timeout,
     }
 
     /**
-     * Returns the organization that the user specified or that owns the directory, or else the first one that writes
-     * claims.
+     * Returns the organization whose gateway receives the claims. This is the one given with {@code --as}, or the only
+     * one in the local directory. Otherwise it is the first organization that may write the billing section.
      */
     private OrganizationId organization(boolean explicitOrg) {
         if (explicitOrg || caller.directory().soleOrganization().isPresent()) {
@@ -182,7 +182,7 @@ record ClaimsSubmission(Console console, CallerOptions caller, Duration timeout,
             return new AddressFile(folder).read();
         } catch (IOException | IllegalArgumentException failure) {
             throw CommandFailure.unreachable(
-                    "claims require a gateway, but none was started in %s; specify one with --url".formatted(folder),
+                    ("X12 claims must be sent to a gateway, but none was started in %s;" + " specify a gateway's address with --url").formatted(folder),
                     failure);
         }
     }

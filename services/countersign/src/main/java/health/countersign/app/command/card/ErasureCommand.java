@@ -21,10 +21,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code countersign erasure}: erases a section or a card once all of its holders agree. */
+/**
+ * {@code countersign erasure}: erases a section or a card once all holders (the organizations that have the data)
+ * agree.
+ */
 @Command(
         name = "erasure",
-        description = "Erases a section or a whole card once all of its holders agree.",
+        description = "Erases a section or a whole card once all organizations that hold the data agree.",
         footer = {
             "  countersign erasure propose 6f1c2f0e-… --section medical",
             "  countersign erasure list",
@@ -48,12 +51,12 @@ public final class ErasureCommand extends CommandGroup {
                 api -> api.post("/v1/erasures/%s/answer".formatted(change.hex()), answer.toBuffer(), Optional.empty()));
     }
 
-    /** {@code countersign erasure propose}. */
+    /** {@code countersign erasure propose}: asks all organizations that hold a section or card to erase it. */
     @Command(
             name = "propose",
             description = {
-                "Asks all holders of a section or card to erase it.",
-                "The holders have 30 days to respond. A single refusal rejects the erasure.",
+                "Asks all organizations that hold a section or card to erase it.",
+                "The organizations that hold the data have 30 days to respond." + " A single refusal rejects the erasure.",
                 "A separate erasure is proposed for each linked card of the same person."
             },
             footer = {
@@ -80,8 +83,7 @@ public final class ErasureCommand extends CommandGroup {
             String change = response.getString("change");
             console.line("proposed the erasure " + change);
             LinkedErasureText.lines(response).forEach(console::line);
-            console.line("next: each of the other holders must approve or refuse the erasure."
-                    + " To see their responses, run:");
+            console.line("next: each other organization that holds the data must approve or refuse the erasure." + " To see their responses, run:");
             console.line("  " + caller.appendTo(ShellCommand.of("erasure", "status", change)));
             return ExitCode.OK;
         }
@@ -104,7 +106,7 @@ public final class ErasureCommand extends CommandGroup {
         }
     }
 
-    /** {@code countersign erasure list}. */
+    /** {@code countersign erasure list}: lists the erasure requests that are not decided yet. */
     @Command(
             name = "list",
             description = "Lists pending erasures.",
@@ -128,12 +130,12 @@ public final class ErasureCommand extends CommandGroup {
         }
     }
 
-    /** {@code countersign erasure approve}. */
+    /** {@code countersign erasure approve}: approves a request to erase patient data. */
     @Command(
             name = "approve",
             description = {
                 "Approves an erasure on behalf of your organization.",
-                "Once all holders have approved, the erasure cannot be undone."
+                "Once all organizations that hold the data have approved, the erasure cannot be undone."
             },
             footer = "  countersign erasure approve 81dadf9d…",
             exitCodeList = {"0:The erasure was approved.", REFUSED, USAGE, UNREACHABLE})
@@ -147,8 +149,7 @@ public final class ErasureCommand extends CommandGroup {
             ErasureReport report = ErasureReport.fetch(caller, id, 0);
             sendAnswer(caller, id, JsonObject.of("approve", true));
             console.line("approved the erasure of " + report.subject());
-            console.line(("Once all holders (%s) have approved, each of them destroys all affected entries,"
-                                    + " including all versions and keys. ")
+            console.line(("Once all organizations that hold the data (%s) have approved, each of them destroys" + " the affected entries, including all versions and keys. ")
                             .formatted(String.join(", ", report.holders()))
                     + "This cannot be undone.");
             report.linkedCards().forEach(console::line);
@@ -156,7 +157,9 @@ public final class ErasureCommand extends CommandGroup {
         }
     }
 
-    /** {@code countersign erasure refuse}. */
+    /**
+     * {@code countersign erasure refuse}: refuses a request to erase patient data that the organization must retain.
+     */
     @Command(
             name = "refuse",
             description = "Refuses an erasure because your organization must retain the data.",
@@ -170,8 +173,7 @@ public final class ErasureCommand extends CommandGroup {
                 names = "--keep-until",
                 paramLabel = "DATE",
                 required = true,
-                description = "Date until which you must retain the data, as YYYY-MM-DD."
-                        + " The other holders can see this date.")
+                description = "Date until which you must retain the data, as YYYY-MM-DD." + " The other organizations that hold the data can see this date.")
         private String keepUntil;
 
         @Override

@@ -10,9 +10,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Formats a service's report of an erasure as text. */
+/** Formats the server's status report on a request to erase patient data as console text. */
 record ErasureReport(JsonObject report) {
-    /** Fetches the report. The service waits up to the given number of seconds for the decision. */
+    /**
+     * Fetches the status of an erasure request. The server waits up to the given number of seconds for the request to
+     * be decided.
+     */
     static ErasureReport fetch(CallerOptions caller, ChangeId change, int seconds) {
         JsonObject report = caller.call(api -> api.get("/v1/proposals/" + change.hex(), Duration.ofSeconds(seconds)))
                 .json();
@@ -44,7 +47,7 @@ record ErasureReport(JsonObject report) {
     /** Returns the lines that describe the scope and state of the erasure. */
     List<String> heading() {
         String sentence = report.getJsonObject("outcome", JsonObject.of()).getString("sentence");
-        String state = isDecided() ? report.getString("state") : "open until " + report.getString("deadline");
+        String state = isDecided() ? report.getString("state") : "awaiting responses until " + report.getString("deadline");
         return List.of(
                 "Erasure " + change(),
                 "  of " + subject(),
@@ -52,17 +55,20 @@ record ErasureReport(JsonObject report) {
                         .formatted(report.getString("author"), state, sentence == null ? "" : ": " + sentence));
     }
 
-    /** Returns the lines that describe the other cards of the same person. */
+    /** Returns output lines that show whether the same patient's other cards are erased too. */
     List<String> linkedCards() {
         return LinkedErasureText.lines(erasure());
     }
 
-    /** Returns the ids of all holders, including the author of the erasure. */
+    /**
+     * Returns the ids of all organizations that hold the data to be erased, including the one that requested the
+     * erasure.
+     */
     List<String> holders() {
         return erasure().getJsonArray("holders").stream().map(String::valueOf).toList();
     }
 
-    /** Describes a holder's answer to the erasure. */
+    /** Describes how an organization that holds the data responded to the erasure request, such as "approved". */
     String answer(String holder) {
         String date = erasure().getJsonObject("keepUntil", JsonObject.of()).getString(holder);
         if (date != null) {
@@ -77,7 +83,10 @@ record ErasureReport(JsonObject report) {
         return findByHolder(holder, report.getJsonArray("approvals")).isPresent() ? "approved" : "has not responded";
     }
 
-    /** Returns the signature of a holder's erasure receipt as the service reported it, without verifying it. */
+    /**
+     * Returns the signature on an organization's erasure receipt (its confirmation that it erased the data). The
+     * signature is not verified.
+     */
     Optional<String> receipt(String holder) {
         return findByHolder(holder, erasure().getJsonArray("receipts"))
                 .map(receipt -> receipt.getString("signature", ""));

@@ -21,27 +21,29 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code countersign erasure status}: shows the holders' answers to an erasure and verifies their receipts. */
+/**
+ * {@code countersign erasure status}: shows how each organization responded to an erasure request, and verifies the
+ * receipts (signed confirmations) of those that have erased the data.
+ */
 @Command(
         name = "status",
         description = {
-            "Shows each holder's response to an erasure, and which holders have erased the data.",
-            "The signature of each erasure receipt is verified, with your consortium.json as the root of trust."
+            "Shows each organization's response to an erasure, and which ones have erased the data.",
+            "Each organization signs a receipt to confirm that it erased the data." + " The command verifies these signatures, with your consortium.json as the root of trust."
         },
         footer = "  countersign erasure status 81dadf9d… --wait 60",
         exitCodeList = {
-            "0:The erasure is committed, and every holder has signed a receipt.",
-            "1:The erasure was refused or has expired, a receipt is invalid, or a holder left the"
-                    + " consortium without signing a receipt.",
+            "0:The erasure is committed, and every organization that held the data has confirmed it.",
+            "1:The erasure was refused or has expired, a signed confirmation is invalid, or an" + " organization left the consortium without confirming.",
             "2:Invalid usage.",
             "3:Cannot reach the service.",
-            "4:Some responses or receipts are still missing."
+            "4:Some organizations have not yet responded or confirmed the erasure."
         })
 final class ErasureStatusCommand extends ServiceCommand {
     private static final int MAX_REQUEST_SECONDS = 20;
     private static final long POLL_INTERVAL_MILLIS = 1_000;
 
-    /** The state of a holder's erasure receipt. */
+    /** The state of an organization's erasure receipt, which is its signed confirmation that it erased the data. */
     private enum ReceiptState {
         VERIFIED("data erased, receipt verified"),
         FALSE("INVALID RECEIPT SIGNATURE"),
@@ -61,7 +63,7 @@ final class ErasureStatusCommand extends ServiceCommand {
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description = "How long to wait for the decision and all receipts (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for the decision and for all organizations to confirm the erasure" + " (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Override
@@ -85,8 +87,8 @@ final class ErasureStatusCommand extends ServiceCommand {
     }
 
     /**
-     * Verifies each holder's receipt. The consortium history is fetched after the report, so that it contains the keys
-     * of all receipts in the report.
+     * Verifies each organization's signed confirmation of the erasure. The members' public keys are fetched after the
+     * report, so that they include every key that signed a confirmation in it.
      */
     private Map<String, ReceiptState> verifyReceipts(ChangeId id, ErasureReport report) {
         Epoch latest = new MemberServiceClient(caller).history().latest();

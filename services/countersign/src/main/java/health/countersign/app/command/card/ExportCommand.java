@@ -113,7 +113,7 @@ public final class ExportCommand extends ServiceCommand {
     private void checkChain(Consortium consortium) {
         if (tendermint != null && consortium.chain().isEmpty()) {
             throw CommandFailure.usage(
-                    "--tendermint cannot be used because the consortium file does not specify a chain");
+                    "--tendermint cannot be used because the consortium file does not specify a" + " Tendermint chain; omit the option");
         }
         if (tendermint == null && consortium.chain().isPresent()) {
             Console.of(spec)
@@ -127,8 +127,8 @@ public final class ExportCommand extends ServiceCommand {
     }
 
     /**
-     * Exports the contents of the given cards. Call this before reading the lanes, so that the pack contains the
-     * committed change for every content.
+     * Adds the patient data of the given cards to the pack. Call this before reading the lanes from the ledger, so that
+     * the lanes include every change whose data was exported.
      */
     private void exportContents(Vertx vertx, PackExport export, NavigableSet<CardId> requested) throws IOException {
         if (requested.isEmpty()) {
@@ -138,7 +138,7 @@ public final class ExportCommand extends ServiceCommand {
         URI service = caller.service();
         ContentFetcher fetcher = new ContentFetcher(CallerOptions.client(vertx, service, caller.token()));
         AttachmentFetcher attachments = new AttachmentFetcher(service, caller.token());
-        // The total is not known in advance, because each card can be linked with others.
+        // Pass 0 for an unknown total, because the same patients' other cards are discovered during the export.
         try (ProgressReporter progress = console.progress("cards read", 0)) {
             new LinkedCardExport(
                             console,

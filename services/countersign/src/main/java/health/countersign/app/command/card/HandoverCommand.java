@@ -25,16 +25,15 @@ import picocli.CommandLine.Parameters;
         name = "handover",
         description = {
             "Changes the parties of a card, for example when a patient moves to another hospital.",
-            "The current parties must approve the handover, as they would approve a change to the"
-                    + " patient's identity.",
-            "Linked cards are handed over too. The command waits for the outcome of every handover."
+            "The card's current parties must approve the new parties, just as they approve a change to" + " the patient's identity.",
+            "The same patient's linked cards get the new parties too." + " The command waits for the outcome on every card."
         },
         footer = {
             "  countersign handover 6f1c2f0e-… --add hospice --history --reason moved",
             "  countersign handover 6f1c2f0e-… --add insurer-b --remove insurer"
         },
         exitCodeList = {
-            "0:The card and every linked card that could be handed over have the new parties.",
+            "0:The card has the new parties, as does each of the patient's linked cards that could be changed.",
             "1:A change was refused or has expired.",
             "2:Invalid usage.",
             "3:Cannot reach the service.",
@@ -60,7 +59,7 @@ public final class HandoverCommand extends ServiceCommand {
     @Option(
             names = "--reason",
             paramLabel = "TEXT",
-            description = "Reason for the handover, recorded in the card's history.")
+            description = "Reason for changing the parties, recorded in the card's history.")
     private String reason = "handed over";
 
     @Option(
@@ -92,8 +91,8 @@ public final class HandoverCommand extends ServiceCommand {
     }
 
     /**
-     * Returns the parties that the card will have after the handover. Organizations that have left the consortium are
-     * omitted.
+     * Returns the card's parties after applying {@code --add} and {@code --remove}. Organizations that have left the
+     * consortium are omitted.
      */
     private Set<String> newParties(String path) {
         Set<String> parties = new TreeSet<>();

@@ -11,15 +11,17 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Waits for the changes of a handover, one for the card and one for each linked card, and prints their outcomes.
+ * Waits for a handover (a change of a card's parties) and prints its outcome. Each of the same patient's linked cards
+ * has its own change and outcome.
  *
- * @param awaitOutcome returns the report of a change once the change is final or the timeout has expired
+ * @param awaitOutcome returns the status of a change once the change is final or the timeout has expired
  */
 record HandoverReport(Console console, Function<String, JsonObject> awaitOutcome) {
     /**
-     * Prints the outcomes, and returns the exit code. A refusal of any change outranks an undecided change.
+     * Prints the outcome for each card and returns the exit code. If one change was refused and another is undecided,
+     * the exit code reports the refusal.
      *
-     * @param accepted the service's response to the handover request
+     * @param accepted the server's response to the request to change the card's parties
      */
     int print(JsonObject accepted, Collection<String> parties) {
         list(accepted, "warnings").forEach(warning -> console.line("warning: " + warning.getString("message")));

@@ -15,7 +15,8 @@ import java.util.function.Function;
 import org.apache.commons.io.function.IOBiConsumer;
 
 /**
- * Exports cards together with the cards that are linked with them, and reports what the pack lacks.
+ * Exports cards to a pack, together with the same patients' linked cards. Prints a warning for each card that it has to
+ * omit.
  *
  * @param fetch reads the contents of a card, or throws {@link ProblemException}
  * @param write adds the contents of a card to the pack

@@ -6,11 +6,14 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Describes what an erasure means for the other cards of the same person. */
+/** Formats console lines that show whether an erasure also covers the same patient's other cards. */
 final class LinkedErasureText {
     private LinkedErasureText() {}
 
-    /** Returns a line for each element of the fields {@code linked} and {@code flags}, which may be absent. */
+    /**
+     * Returns one line for each linked card of the same patient ({@code linked}) and for each warning ({@code flags}).
+     * Both JSON fields are optional.
+     */
     static List<String> lines(JsonObject erasure) {
         return Stream.concat(
                         StatusFormatter.objects(erasure.getJsonArray("linked", JsonArray.of())).stream()
@@ -24,7 +27,7 @@ final class LinkedErasureText {
     private static String state(JsonObject linked) {
         return switch (linked.getString("state")) {
             case "erased" -> "erased by change " + linked.getString("change");
-            case "proposed" -> "not erased yet; its holders must also approve erasure " + linked.getString("change");
+            case "proposed" -> "not erased yet; the organizations that hold this card must also approve erasure " + linked.getString("change");
             case "nothing-to-erase" -> "nothing to erase";
             default ->
                 "NOT ERASED. " + linked.getString("detail", "No erasure is pending for this card.")
@@ -38,7 +41,7 @@ final class LinkedErasureText {
                 "a linked card is not available to this organization."
                         + " Ask one of that card's parties to propose its erasure.";
             case "link-unconfirmed", "link-contradictory" ->
-                "a linked card has patient details that contradict this card. Review the link.";
+                "a card that is linked as the same patient has patient details that contradict this" + " card. Check whether the link is correct.";
             case "possibly-same-person" -> "another card may belong to this person. Review the possible duplicates.";
             default -> flag;
         };

@@ -35,7 +35,7 @@ final class RecordOptions {
     private boolean json;
 
     /**
-     * Prints a record and returns the exit code.
+     * Prints a patient's record as text or JSON, and returns the exit code.
      *
      * @param path the path to request for JSON output, with a format placeholder for the card id
      * @param formatter writes the record for text output

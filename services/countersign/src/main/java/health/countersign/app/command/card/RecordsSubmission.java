@@ -68,8 +68,8 @@ record RecordsSubmission(Console console, CallerOptions caller, boolean onlyCall
     }
 
     /**
-     * Returns the author for each section. The choice is deterministic, so that reimported entries are matched with
-     * their earlier versions.
+     * Chooses which organization submits the entries of each section. The choice is the same on every run, so that
+     * reimported entries are matched with their earlier versions.
      */
     private Function<Section, OrganizationId> authors() {
         OrganizationId self = caller.organization();

@@ -55,8 +55,8 @@ import picocli.CommandLine.Parameters;
             "  cat observation.json | countersign submit --card 6f1c2f0e-… -"
         },
         exitCodeList = {
-            "0:Committed, or accepted with --no-wait.",
-            "1:Refused, rejected, expired, or not sent. The reasons are printed.",
+            "0:The changes were committed or, with --no-wait, accepted for review.",
+            "1:A change was refused, rejected, expired or not sent. The reasons are printed.",
             "2:Invalid usage.",
             "3:Cannot reach a service.",
             "4:Timed out waiting for a decision (see --wait), or a claim is waiting for its patient or visit."
@@ -109,8 +109,7 @@ public final class SubmitCommand extends ServiceCommand {
 
     @Option(
             names = "--new-registration",
-            description = "Declare that the data was newly collected, so that it is accepted even if the same"
-                    + " patient or entries were erased. Never use this option in a recurring import.")
+            description = "Declare that the data was newly collected from the patient. It is then accepted even" + " if the same patient or entries were erased earlier." + " Never use this option in a recurring import.")
     private boolean newRegistration;
 
     @Override
@@ -156,8 +155,8 @@ public final class SubmitCommand extends ServiceCommand {
     }
 
     /**
-     * Reads the files. The error for a missing file mentions {@code --card}, because the argument may be a misplaced
-     * card id.
+     * Reads the FHIR files given as arguments. The error for a missing file mentions {@code --card}, because the user
+     * may have passed a card id as a file name.
      */
     private FhirRecords readRecords() {
         for (Path file : files) {
@@ -176,8 +175,8 @@ public final class SubmitCommand extends ServiceCommand {
     }
 
     /**
-     * Returns whether the files form a single change. That requires resources of one section and at most one Patient,
-     * because each Patient opens a card.
+     * Returns whether the input files can be submitted as a single change. All resources must belong to one section. At
+     * most one may be a Patient, because each Patient creates its own card.
      */
     private boolean isOneChange(FhirRecords records) {
         long sections = records.entries().stream()
@@ -199,7 +198,10 @@ public final class SubmitCommand extends ServiceCommand {
                 && files.stream().noneMatch(Files::isDirectory);
     }
 
-    /** Submits all entries as an import, in which the services look up the existing card of each patient. */
+    /**
+     * Submits all entries as a bulk import, in which the servers look up each patient's existing card. Returns the exit
+     * code.
+     */
     private int sendAll(Console console, FhirRecords records, boolean singleChange) {
         if (noWait || !bases.isEmpty()) {
             throw CommandFailure.usage("--no-wait and --base require a single change:"
@@ -263,7 +265,7 @@ public final class SubmitCommand extends ServiceCommand {
         return proposal.getBoolean("final") ? ExitCode.NO : ExitCode.NOT_YET;
     }
 
-    /** Formats a remark, which is a finding that an organization attached to its approval. */
+    /** Formats a remark: a non-blocking problem that a reviewing organization noted when it approved the change. */
     private static String formatRemark(String organization, JsonObject remark) {
         String pointer = remark.getString("pointer", "");
         String code = remark.getString("code") + (pointer.isEmpty() ? "" : " at " + pointer);

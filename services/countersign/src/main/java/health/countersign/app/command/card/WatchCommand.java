@@ -184,7 +184,7 @@ public final class WatchCommand extends ServiceCommand {
 
         @Override
         public void gap(JsonObject missing) {
-            console.note("some steps were skipped because the event log no longer contains them: " + missing.encode());
+            console.note("some events were skipped because Kafka no longer retains them: " + missing.encode());
         }
 
         @Override

@@ -1,2 +1,2 @@
-/** The commands that read, write, hand over, export and erase cards. */
+/** The commands that read, write, export and erase cards, and that change a card's parties. */
 package health.countersign.app.command.card;

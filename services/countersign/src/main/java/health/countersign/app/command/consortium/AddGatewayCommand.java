@@ -23,9 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "add-gateway",
         description = {
             "Prepares an organization's gateway for HL7 v2 and X12.",
-            "Creates gateway.yaml, a journal key and a token signing key in the organization's folder,"
-                    + " and adds the issuer of these tokens to the settings of the organization's service."
-                    + " Existing keys and settings are preserved."
+            "Creates gateway.yaml in the organization's folder, with one key that encrypts stored" + " messages and one that signs access tokens. Also configures the organization's service to" + " accept these tokens. Existing keys and settings are preserved."
         },
         footer = {"  countersign consortium add-gateway hospital-a --dir data"},
         exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot write files."})

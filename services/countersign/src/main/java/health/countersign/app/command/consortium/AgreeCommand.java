@@ -22,7 +22,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code countersign consortium agree}: shows an amendment, and signs it. */
+/**
+ * {@code countersign consortium agree}: shows and signs an amendment (a change to the consortium's members, keys or
+ * policies).
+ */
 @Command(
         name = "agree",
         description = {
@@ -103,8 +106,8 @@ final class AgreeCommand extends FoundingStep {
     }
 
     /**
-     * Returns the consortium history, or empty if the service is unreachable. An amendment file can be signed without
-     * the service.
+     * Fetches all versions of the consortium agreement from the organization's service. Returns empty if the service is
+     * unreachable, because an amendment file can also be signed offline.
      */
     private static Optional<ConsortiumHistory> historyIfReachable(Console console, MemberServiceClient service) {
         try {
@@ -150,8 +153,7 @@ final class AgreeCommand extends FoundingStep {
                 reached -> reached.describeStrandedCards(file.amendment()).forEach(console::line));
         formatter.signatureStatus(Ed25519.preferred()).forEach(console::line);
         console.line("Fingerprint of this amendment: " + file.fingerprint());
-        console.line("not signed now: confirm this fingerprint by phone with the member that drafted the"
-                + " amendment. To sign, run:");
+        console.line("not signed now: first confirm the amendment's fingerprint by phone with the member that" + " drafted it. Then, to sign, run:");
         ShellCommand command = ShellCommand.of("consortium", "agree").and(copies.toArray());
         console.line("  "
                 + upgrades.appendTo(offline.appendTo(caller.appendTo(command)))
@@ -168,8 +170,7 @@ final class AgreeCommand extends FoundingStep {
         signed.write(savedFile, Ed25519.preferred());
         if (!keys.hasSigned(signed.amendment(), signed.before().document())) {
             new AmendmentFormatter(signed).signatureStatus(Ed25519.preferred()).forEach(console::line);
-            console.line(("signed with your new key only: send %s to another member, who must run 'consortium"
-                            + " agree' with it")
+            console.line(("signed with your new key only: send the amendment file %s to another member, who must" + " run 'consortium agree' with it")
                     .formatted(savedFile));
             return ExitCode.OK;
         }

@@ -32,14 +32,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code countersign consortium amend}: drafts an amendment. */
+/**
+ * {@code countersign consortium amend}: drafts an amendment (a change to the consortium's members, keys or policies)
+ * for the members to sign.
+ */
 @Command(
         name = "amend",
         description = {
             "Drafts an amendment to the members, keys or terms, and shows its effect.",
-            "Nothing changes until enough members have signed with 'consortium agree'. Without options,"
-                    + " the command drafts the first amendment, which leaves members, keys and terms unchanged and"
-                    + " confirms that all members have upgraded."
+            "Nothing changes until enough members have signed with 'consortium agree'. Without options," + " the command drafts the consortium's first amendment. That amendment changes no members," + " keys or terms; signing it confirms that all members have upgraded their software."
         },
         footer = {
             "  countersign consortium amend --dir data",
@@ -142,8 +143,7 @@ final class AmendCommand extends FoundingStep {
         }
         if (changesNothing(history.latest(), amendment)) {
             throw CommandFailure.usage(
-                    "the amendment would change nothing, and the first amendment has already been made;"
-                            + " see --help for the options");
+                    "the amendment would change nothing; specify what to change, such as --add, --remove" + " or --policy (see --help)");
         }
         return amendment;
     }

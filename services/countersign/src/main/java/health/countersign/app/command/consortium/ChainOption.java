@@ -9,14 +9,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** {@code --chain}: the ledger's chain and the validators that commit its blocks. */
+/**
+ * The {@code --chain} option: a Tendermint genesis file that identifies the ledger's blockchain and the nodes that sign
+ * its blocks.
+ */
 final class ChainOption {
     @Option(
             names = "--chain",
             paramLabel = "FILE",
-            description = "The ledger's Tendermint genesis.json. All members sign the chain and validators that"
-                    + " it lists, and packs must then include a proof for each transaction. Default:"
-                    + " none, as on the embedded ledger.")
+            description = "The ledger's Tendermint genesis.json. All members sign the chain ID and the ledger" + " nodes that it lists. Packs must then prove that these nodes committed each" + " transaction. Default: none, as on the embedded ledger.")
     private Path chain;
 
     Optional<LedgerChain> read() {

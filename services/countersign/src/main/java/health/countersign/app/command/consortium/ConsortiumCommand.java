@@ -3,7 +3,7 @@ package health.countersign.app.command.consortium;
 import health.countersign.app.command.option.CommandGroup;
 import picocli.CommandLine.Command;
 
-/** {@code countersign consortium}: founds and amends a consortium. */
+/** {@code countersign consortium}: creates a consortium and changes its members, keys and policies. */
 @Command(
         name = "consortium",
         description = "Creates a consortium and changes its members, keys and terms.",

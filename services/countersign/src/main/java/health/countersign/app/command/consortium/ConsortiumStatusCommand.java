@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 
-/** {@code countersign consortium status}: shows the members, the terms and the pending amendments. */
+/**
+ * {@code countersign consortium status}: shows the consortium's members, its policies, and the proposed amendments to
+ * them that still need signatures.
+ */
 @Command(
         name = "status",
         description = {
@@ -59,8 +62,7 @@ final class ConsortiumStatusCommand extends ServiceCommand {
         } else if (pending.isEmpty()) {
             console.line(
                     history.latest().amendment().isEmpty()
-                            ? "\nThe first amendment has not been made yet. To draft it, run: "
-                                    + caller.appendTo(ShellCommand.of("consortium", "amend"))
+                            ? "\nThe first amendment has not been made yet;" + " it confirms that all members have upgraded. To draft it, run: " + caller.appendTo(ShellCommand.of("consortium", "amend"))
                             : "\nNo pending amendments");
         }
         return ExitCode.OK;

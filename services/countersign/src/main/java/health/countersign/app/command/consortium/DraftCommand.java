@@ -20,7 +20,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code countersign consortium draft}: combines the founders' member files into a founding file. */
+/**
+ * {@code countersign consortium draft}: combines each founding organization's details and public keys into one founding
+ * file, which all of them must then sign.
+ */
 @Command(
         name = "draft",
         description = {

@@ -9,7 +9,10 @@ import java.nio.file.NoSuchFileException;
 final class FileErrors {
     private FileErrors() {}
 
-    /** Returns the cause of a failure. The JDK's message for the most common failures is only the path. */
+    /**
+     * Describes why a file operation failed. For the most common failures, the JDK's own message contains only the
+     * path.
+     */
     static String describe(IOException failure) {
         if (failure instanceof NoSuchFileException missing) {
             return missing.getFile() + " does not exist";

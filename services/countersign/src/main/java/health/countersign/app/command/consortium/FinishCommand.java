@@ -18,8 +18,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code countersign consortium finish}: creates the consortium files from a founding file that all founders have
- * signed.
+ * {@code countersign consortium finish}: writes a new consortium's files from its founding file, the agreement that all
+ * founding organizations have signed.
  */
 @Command(
         name = "finish",

@@ -46,7 +46,10 @@ public final class InfrastructureOptions {
                         .toList());
     }
 
-    /** Adds the same ledger options to another command. */
+    /**
+     * Appends this command's {@code --ledger} and {@code --ledger-stream} values to a command line that is suggested to
+     * the user.
+     */
     ShellCommand appendTo(ShellCommand command) {
         ledger.forEach(api -> command.and("--ledger", api));
         streams.forEach(stream -> command.and("--ledger-stream", stream));

@@ -46,10 +46,7 @@ final class InitCommand extends FoundingStep {
     @Option(
             names = "--services",
             paramLabel = "URL",
-            description = "Address at which the organizations' services reach each other, with {organization} as"
-                    + " a placeholder for the ID, such as https://records.{organization}.example. A billing"
-                    + " office's service fetches the citations for its claims from this address. Default:"
-                    + " on this machine.")
+            description = "Address at which the organizations' services reach each other, with {organization} as" + " a placeholder for the ID, such as https://records.{organization}.example. A billing" + " office's service fetches proofs of care for its claims from this address. Default:" + " on this machine.")
     private String services;
 
     @Mixin

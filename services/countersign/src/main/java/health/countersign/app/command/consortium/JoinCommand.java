@@ -26,8 +26,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code countersign consortium join}: signs the amendment that admits a new member and writes the member's settings.
- * For a new member, it replaces a founder's {@code sign} and {@code finish} steps.
+ * {@code countersign consortium join}: run by an organization that joins an existing consortium. It signs the amendment
+ * that admits the organization, and writes the settings of its programs. Founding members use {@code sign} and {@code
+ * finish} instead.
  */
 @Command(
         name = "join",
@@ -100,8 +101,7 @@ final class JoinCommand extends FoundingStep {
         }
         if (!file.amendment().document().organizations().contains(self.organization())
                 || !file.amendment().contacts().contains(self.contact())) {
-            throw CommandFailure.usage(("the amendment does not match %s.member.json in %s;"
-                            + " send that file to a member so that they can draft a new amendment")
+            throw CommandFailure.usage(("the amendment does not match your member file %s.member.json in %s;" + " send that file to an existing member and ask for a new amendment")
                     .formatted(id, directory));
         }
         if (file.contacts().size()

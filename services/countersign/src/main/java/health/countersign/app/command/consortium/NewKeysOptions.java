@@ -42,8 +42,8 @@ final class NewKeysOptions {
     }
 
     /**
-     * Generates new keys and adds them to the amendment. Keys from an earlier call are kept, so that the amendment
-     * drafted then can still be signed, but they are never reused.
+     * Generates new keys for the organization and adds them to the amendment being drafted. Keys from an earlier call
+     * stay on disk, so that an earlier draft can still be signed. They are never reused in a new draft.
      */
     void addTo(
             AmendmentBuilder builder,

@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** {@code --offline}: the directory that holds an organization's recovery keys while a command runs. */
+/**
+ * The {@code --offline} option: the directory with an organization's recovery keys. These keys sign changes to the
+ * consortium agreement and are normally stored offline.
+ */
 final class OfflineOption {
     @Option(
             names = "--offline",
@@ -25,7 +28,7 @@ final class OfflineOption {
         return new OfflineKeys(self, directory(files, self), Ed25519.preferred());
     }
 
-    /** Adds the same option to another command. */
+    /** Appends {@code --offline}, if the user gave it, to a command line that is suggested to the user. */
     ShellCommand appendTo(ShellCommand command) {
         return offline == null ? command : command.and("--offline", offline);
     }

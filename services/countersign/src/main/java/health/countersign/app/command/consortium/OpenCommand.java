@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code countersign consortium open}: writes the genesis transaction of every lane to the ledger. */
+/** {@code countersign consortium open}: writes the first (genesis) transaction of every lane to the ledger. */
 @Command(
         name = "open",
         description = {

@@ -19,7 +19,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code countersign consortium prepare}: the first step of each founder. */
+/**
+ * {@code countersign consortium prepare}: creates an organization's keys and its member file (its details and public
+ * keys). This is the first step in founding or joining a consortium.
+ */
 @Command(
         name = "prepare",
         description = {

@@ -17,18 +17,13 @@ final class SettingsOptions {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "Port of the first service in DIR. Other services use the following ports."
-                    + " Notification services add 100 to the port, and management ports add 1000;"
-                    + " with more than 100 organizations, these offsets are 500 and 2000 (default: "
-                    + ProgramPorts.DEFAULT_PORT + ").")
+            description = "Port of the first organization's service in DIR. The other services use the ports" + " that follow. Each notification service uses its organization's port plus 100, and" + " management ports add 1000. With more than 100 organizations, these offsets are 500" + " and 2000 (default: " + ProgramPorts.DEFAULT_PORT + ").")
     private int port = ProgramPorts.DEFAULT_PORT;
 
     @Option(
             names = "--postgres",
             paramLabel = "URL",
-            description = "Store the read models on this PostgreSQL server (jdbc:postgresql://HOST:PORT), each"
-                    + " in its own database. Run DIR/postgres.sql to create the roles and databases."
-                    + " Default: store them in files.")
+            description = "Store each organization's copy of the records in its own database on this PostgreSQL" + " server (jdbc:postgresql://HOST:PORT). Run DIR/postgres.sql to create the roles and" + " databases. Default: store the records in files.")
     private String postgres;
 
     @Mixin

@@ -15,7 +15,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code countersign consortium sign}: shows a founding file and signs it with the founder's keys. */
+/**
+ * {@code countersign consortium sign}: shows a founding file (the proposed agreement of a new consortium) and signs it
+ * with one founding organization's keys.
+ */
 @Command(
         name = "sign",
         description = {
@@ -40,7 +43,7 @@ final class SignCommand extends FoundingStep {
     @Option(
             names = "--fingerprint",
             paramLabel = "HASH",
-            description = "Fingerprint of the draft that you agree to. Without this option, nothing is signed.")
+            description = "Fingerprint of the founding file that you agree to. Without this option, nothing is signed.")
     private String fingerprint;
 
     @Override

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /**
- * The options of {@code consortium amend} that change the writers, readers and endorsement policies of sections, the
- * batch signature policy and the partners.
+ * The options of {@code consortium amend} that change the consortium's policies. They set who may write, read and
+ * approve each section, who must sign batches, and which members share new cards.
  */
 final class TermsOptions {
     @Option(
@@ -42,21 +42,18 @@ final class TermsOptions {
     @Option(
             names = "--seal",
             paramLabel = "POLICY",
-            description = "Batch signature policy: who must sign a batch. Default: unchanged, except that a"
-                    + " majority of all members is adjusted to the new membership."
-                    + " Above 32 members, it becomes a majority of a five-member committee.")
+            description = "Batch signature policy: who must sign a batch. By default, the policy is unchanged." + " However, a policy that requires a majority of all members is adjusted to the new" + " membership; above 32 members, it requires a majority of a five-member committee.")
     private String seal;
 
     @Option(
             names = "--partners",
             paramLabel = "ID=IDS",
-            description = "Comma-separated partners of a member: the members with which it opens new cards."
-                    + " May be repeated.")
+            description = "Comma-separated partners of a member: the organizations that become parties of the" + " cards that it creates. May be repeated.")
     private Map<String, String> partners = new TreeMap<>();
 
     @Option(
             names = "--usual-partners",
-            description = "Assign default partners to every member that could not otherwise open a card.")
+            description = "Assign default partners (organizations that share a member's new cards) to every" + " member that could not otherwise create a card.")
     private boolean usualPartners;
 
     @Option(names = "--no-partners", description = "Make every member a party to every new card.")

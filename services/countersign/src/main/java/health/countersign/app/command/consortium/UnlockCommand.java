@@ -33,16 +33,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code countersign consortium unlock}: signs epoch transactions with the recovery key when too many seal keys are
- * lost.
+ * {@code countersign consortium unlock}: signs the transactions that start a new epoch with the organization's offline
+ * recovery key. It is needed when too many seal keys are lost to sign them normally.
  */
 @Command(
         name = "unlock",
         description = {
             "Signs an amendment's batches with your recovery key when too many seal keys are lost.",
-            "Enough members to satisfy the batch signature policy must run this command at the same"
-                    + " time. It signs the amendment's batch on lane 0, waits until the amendment takes effect"
-                    + " there, and then signs on the other lanes. It signs no other batches."
+            "Several members must run this command at the same time: as many as are required to sign a" + " batch. The command signs the amendment's batch on lane 0 and waits until the amendment" + " takes effect there. It then signs on the other lanes. It signs no other batches."
         },
         footer = {
             "  countersign consortium unlock --dir data --offline /media/stick \\",
@@ -91,7 +89,7 @@ final class UnlockCommand extends FoundingStep {
         AmendmentFile chosen = agreed.stream()
                 .filter(file -> file.fingerprint().equalsIgnoreCase(fingerprint))
                 .findFirst()
-                .orElseThrow(() -> CommandFailure.no("not signed: no agreed amendment has this fingerprint"));
+                .orElseThrow(() -> CommandFailure.no("not signed: no agreed amendment has this fingerprint;" + " run the command without --fingerprint to list the amendments"));
         OfflineKeys keys = offline.keys(caller.directory().files(), caller.organization());
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (!sealReadyLanes(console, service, keys, chosen)) {
@@ -106,7 +104,10 @@ final class UnlockCommand extends FoundingStep {
         return ExitCode.OK;
     }
 
-    /** Returns the amendments that lane 0 has entered, plus the sufficiently signed ones that it may enter next. */
+    /**
+     * Returns the amendments (new versions of the consortium agreement) that the members have agreed on. These are
+     * already in effect on lane 0, or have enough signatures to take effect next.
+     */
     private List<AmendmentFile> agreedAmendments(MemberServiceClient service, ConsortiumHistory history) {
         return Stream.concat(
                         history.latest().amendments().stream()
@@ -138,7 +139,8 @@ final class UnlockCommand extends FoundingStep {
     }
 
     /**
-     * Signs the epoch transactions that are currently ready. Returns true once all lanes have entered the amendment.
+     * Signs each lane's transaction that starts the new epoch, if that transaction is ready. Returns true once the new
+     * consortium version is in effect on all lanes.
      */
     private boolean sealReadyLanes(Console console, MemberServiceClient service, OfflineKeys keys, AmendmentFile file) {
         List<JsonObject> lanes = fetchLanes();

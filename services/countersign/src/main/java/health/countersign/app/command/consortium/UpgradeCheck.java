@@ -23,8 +23,8 @@ import java.util.Set;
 import picocli.CommandLine.Option;
 
 /**
- * Checks that an organization's programs support the protocol features that an amendment enables. A program without
- * that support could not read the new data.
+ * Checks that an organization's programs support the protocol features that a new consortium version enables. An
+ * outdated program could not read the data that these features write.
  */
 final class UpgradeCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -33,9 +33,7 @@ final class UpgradeCheck {
     @Option(
             names = "--program",
             paramLabel = "URL",
-            description = "Management URL of one of your programs that is not listed in a settings file in"
-                    + " --dir. Each program's version is checked before new protocol features are enabled."
-                    + " May be repeated.")
+            description = "Management URL of one of your programs. Needed only for programs that have no" + " settings file in --dir. Each program's version is checked before new protocol" + " features are enabled. May be repeated.")
     private List<URI> programs = new ArrayList<>();
 
     /**
@@ -82,8 +80,8 @@ final class UpgradeCheck {
     }
 
     /**
-     * Returns the protocol features that a program supports. Returns empty if the program does not respond, and an
-     * empty list if it has no version endpoint.
+     * Fetches the protocol features that a running program supports. Returns an empty Optional if the program does not
+     * respond, and an empty list if it has no version endpoint.
      */
     private static Optional<List<?>> fetchFeatures(URI management) {
         if (!Set.of("http", "https").contains(String.valueOf(management.getScheme())) || management.getHost() == null) {
@@ -98,7 +96,7 @@ final class UpgradeCheck {
                 .otherwise(Optional.empty()));
     }
 
-    /** Adds the same options to another command. */
+    /** Appends this command's {@code --program} values to a command line that is suggested to the user. */
     ShellCommand appendTo(ShellCommand command) {
         programs.forEach(program -> command.and("--program", program));
         return command;

@@ -1,2 +1,4 @@
-/** The commands of {@code countersign consortium}, which found and amend a consortium. */
+/**
+ * The commands of {@code countersign consortium}, which create a consortium and change its members, keys and policies.
+ */
 package health.countersign.app.command.consortium;

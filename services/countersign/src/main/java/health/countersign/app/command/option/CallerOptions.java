@@ -52,7 +52,7 @@ public final class CallerOptions {
     @Option(
             names = "--token",
             paramLabel = "TOKEN",
-            description = "Access token to use. Default: a new token from the issuer in --dir.")
+            description = "Access token to use. Default: a new token, signed with the key in --dir.")
     private String token;
 
     /** Returns the {@code --dir} option, which names the local consortium directory. */
@@ -72,7 +72,10 @@ public final class CallerOptions {
         return organization == null ? directory.soleOrganization().orElse(DEFAULT_ORGANIZATION) : organization;
     }
 
-    /** Adds the same options to another command, without the token. */
+    /**
+     * Appends this command's {@code --dir}, {@code --as} and {@code --url} values to a command line that is suggested
+     * to the user. The access token is left out.
+     */
     public ShellCommand appendTo(ShellCommand command) {
         directory.appendTo(command);
         if (organization != null
@@ -88,8 +91,8 @@ public final class CallerOptions {
     }
 
     /**
-     * Returns a supplier of access tokens for the given organization's service. The organization is resolved only if
-     * the user passed no token.
+     * Returns a supplier of access tokens for the given organization's service. If the user passed {@code --token},
+     * that token is used and {@code actor} is never called.
      */
     public Supplier<String> tokenFor(Supplier<OrganizationId> actor) {
         return token(actor, (issuer, id) -> issuer.tokenAt(id, id, SUBJECT, LocalScopes.ALL));
@@ -101,8 +104,8 @@ public final class CallerOptions {
     }
 
     /**
-     * Returns a supplier of access tokens for event streams. If {@code --url} is given, the stream is assumed to belong
-     * to the organization itself.
+     * Returns a supplier of access tokens for subscribing to change events. If {@code --url} is given, the server at
+     * that address is assumed to belong to the calling organization.
      */
     public Supplier<String> streamToken() {
         return token(
@@ -128,8 +131,8 @@ public final class CallerOptions {
     }
 
     /**
-     * Returns a client for the given organization's local service, authenticated as that organization. If the user
-     * passed an address or a token, returns a client for that single service instead.
+     * Returns a client for the given organization's service on this machine, authenticated as that organization. If the
+     * user passed {@code --url} or {@code --token}, it ignores {@code id} and uses those options.
      */
     public RestClient service(Vertx vertx, OrganizationId id) {
         if (hasExplicitTarget()) {
@@ -148,7 +151,9 @@ public final class CallerOptions {
         return url != null ? url : directory.addresses().notification();
     }
 
-    /** Validates a card id, after checking that the address of a service is known. */
+    /**
+     * Validates and returns a card id from the command line. It fails the command first if no service address is known.
+     */
     public String card(String text) {
         service();
         return ArgumentCheck.card(text).value();
@@ -167,8 +172,8 @@ public final class CallerOptions {
     }
 
     /**
-     * Returns the report of a change once it is final or the given number of seconds has passed. If the change was
-     * replaced, returns the report of its replacement.
+     * Waits up to the given number of seconds for a change to become final, and returns its status as JSON. If the
+     * change was resubmitted under a new id, it follows the new change.
      */
     public JsonObject outcome(String change, int seconds) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);

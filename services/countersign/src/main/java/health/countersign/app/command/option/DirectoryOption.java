@@ -47,8 +47,8 @@ public final class DirectoryOption {
     }
 
     /**
-     * Returns the id of the named organization. Fails with a usage error unless it belongs to the consortium that was
-     * started in the directory.
+     * Returns the id of the organization that an option names. Fails with a usage error if the local consortium has no
+     * such organization.
      */
     public OrganizationId member(String option, String name) {
         ArgumentCheck.requireOneOf(option, List.of(name), addresses().services().keySet());
@@ -68,7 +68,7 @@ public final class DirectoryOption {
         }
     }
 
-    /** Adds {@code --dir} to another command, unless this is the default directory. */
+    /** Appends {@code --dir} to a command line that is suggested to the user, unless the directory is the default. */
     ShellCommand appendTo(ShellCommand command) {
         return directory.equals(Path.of(DEFAULT)) ? command : command.and("--dir", directory);
     }

@@ -16,7 +16,8 @@ import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
 /**
- * {@code --consortium}, {@code --ledger}: the consortium file and the ledger to use instead of those of {@code --dir}.
+ * The options {@code --consortium} and {@code --ledger}. They override the consortium file and the ledger address that
+ * are stored in the {@code --dir} directory.
  */
 public final class LedgerOptions {
     @Option(names = "--consortium", paramLabel = "FILE", description = "Consortium file. Default: the one in --dir.")

@@ -31,8 +31,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Client for the consortium endpoints of an organization's service. It verifies the amendments that the service returns
- * instead of trusting them.
+ * Client for the consortium endpoints of an organization's service. It verifies the signatures on each amendment (new
+ * version of the consortium agreement) instead of trusting the service.
  */
 public final class MemberServiceClient {
     static final String AMENDMENTS = "/v1/consortium/amendments";
@@ -48,7 +48,7 @@ public final class MemberServiceClient {
         this.caller = caller;
     }
 
-    /** Reads the organization's own copy of the founding document. */
+    /** Reads the first version of the consortium agreement from the local {@code consortium.json}. */
     public Consortium founded() {
         Path file = caller.directory().files().consortium();
         try {
@@ -67,7 +67,10 @@ public final class MemberServiceClient {
         return history(founded, caller.service());
     }
 
-    /** Fetches the amendments from any member's service and verifies them against the founding document. */
+    /**
+     * Fetches the later versions of the consortium agreement from any member's service. Verifies them against {@code
+     * founded}, the trusted first version.
+     */
     public ConsortiumHistory history(Consortium founded, URI service) {
         List<Amendment> amendments = read(amendments(service), fields -> fields.list("amendments", Amendment::of));
         try {
@@ -81,7 +84,8 @@ public final class MemberServiceClient {
     }
 
     /**
-     * Returns the latest epoch, or the first epoch if the service is unavailable or its amendments cannot be obtained.
+     * Fetches the latest epoch from the organization's service. Falls back to the first epoch if the request or its
+     * verification fails.
      */
     public Epoch latestKnownEpoch() {
         Consortium founded = founded();
@@ -98,8 +102,8 @@ public final class MemberServiceClient {
     }
 
     /**
-     * Fetches the amendments without a real token. The endpoint is public, and a token must not be disclosed to another
-     * member's service.
+     * Fetches the amendments to the consortium agreement, sending a dummy access token. The endpoint is public, and a
+     * real token must not be disclosed to another member's service.
      */
     private static Response amendments(URI service) {
         Response response = CallerOptions.send(
@@ -117,7 +121,8 @@ public final class MemberServiceClient {
     }
 
     /**
-     * Returns the amendments that could follow the latest version, with the signatures that the service has received.
+     * Returns the proposed amendments to the latest consortium version, each with the signatures that the service has
+     * received so far.
      */
     public List<AmendmentFile> pending(ConsortiumHistory history, Response status) {
         return read(
@@ -131,15 +136,17 @@ public final class MemberServiceClient {
                 .toList();
     }
 
-    /** Returns output lines that list the cards on which a section could no longer be written after the amendment. */
+    /**
+     * Returns output lines that list the cards that a proposed consortium amendment would leave stranded. On a stranded
+     * card, the parties can no longer write and approve changes to some section.
+     */
     public List<String> describeStrandedCards(Amendment amendment) {
         JsonArray sections = caller.call(api -> api.post(AMENDMENTS + "/preview", body(amendment), Optional.empty()))
                 .json()
                 .getJsonArray("stranded");
         List<String> lines = new ArrayList<>();
         for (JsonObject section : StatusFormatter.objects(sections)) {
-            lines.add(("After this amendment, changes to section %s cannot be written and approved on %s"
-                            + " until the parties are changed")
+            lines.add(("After this amendment, changes to section %s cannot be written and approved on %s;" + " use 'countersign handover' to change the parties of the cards below")
                     .formatted(section.getString("section"), StatusFormatter.count(section.getLong("count"), "card")));
             section.getJsonArray("cards").forEach(card -> lines.add("  " + card));
         }

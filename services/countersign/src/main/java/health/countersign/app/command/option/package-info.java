@@ -1,2 +1,2 @@
-/** Options and calls that several commands share. */
+/** The command-line options, base classes and service clients that several commands share. */
 package health.countersign.app.command.option;

@@ -16,16 +16,19 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The membership of a consortium, as far as it can be determined without reading the ledger. */
+/**
+ * Tracks which organizations belong to the consortium, based on the signed membership changes in Kafka. It does not
+ * read the ledger.
+ */
 final class Membership {
     private final Epoch baseline;
     private final AmendmentTracker tracker;
     private final Set<OrganizationId> mentioned = new HashSet<>();
 
     /**
-     * Creates the membership from a trusted starting point.
+     * Creates a tracker that starts from a trusted epoch.
      *
-     * @param baseline an epoch that is known to have been in force, regardless of the contents of the amendments topic
+     * @param baseline an epoch that is known to have been in effect, even if Kafka has lost the events that led to it
      */
     Membership(Epoch baseline, SignatureVerifier verifier) {
         this.baseline = baseline;
@@ -34,7 +37,7 @@ final class Membership {
         baseline.amendments().forEach(amendment -> apply(new AmendmentSigned(amendment)));
     }
 
-    /** Applies an event from the amendments topic. Events must be passed in topic order. */
+    /** Applies an event from the Kafka topic for consortium amendments. Events must be passed in offset order. */
     void apply(Event event) {
         tracker.accept(event);
         if (event instanceof AmendmentSigned signed) {
@@ -48,7 +51,10 @@ final class Membership {
         return witnessed.version() > baseline.version() ? witnessed : baseline;
     }
 
-    /** Returns the current members, plus the members of any pending amendment that has all required signatures. */
+    /**
+     * Returns the organizations that should have Kafka ACLs. These are the current members, plus the members of any new
+     * consortium version that is fully signed but not yet in effect.
+     */
     Set<OrganizationId> entitled() {
         Set<OrganizationId> all = new TreeSet<>(inForce().members());
         agreed().flatMap(Membership::members).forEach(all::add);
@@ -56,8 +62,8 @@ final class Membership {
     }
 
     /**
-     * Returns whether the organization is not a founder and has never reported seeing an epoch. Every member with write
-     * access publishes such reports.
+     * Returns whether the organization joined after the founding and has apparently never had write access to Kafka. A
+     * member with write access reports each epoch that it sees, and a new one has no such report.
      */
     boolean isNew(OrganizationId organization) {
         Epoch epoch = inForce();
@@ -69,7 +75,10 @@ final class Membership {
                                         .contains(organization)));
     }
 
-    /** Returns whether the organization is a founder or appears in any amendment. */
+    /**
+     * Returns whether the organization is a founding member or appears in any later version of the consortium
+     * agreement, even a proposed one.
+     */
     boolean knows(OrganizationId organization) {
         return mentioned.contains(organization);
     }

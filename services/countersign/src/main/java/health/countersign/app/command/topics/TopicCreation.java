@@ -14,8 +14,8 @@ import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * Creates a consortium's topics. This class is separate from its command because every command class is loaded on each
- * run, and verifying a ledger or a pack must not require Kafka.
+ * Creates a consortium's Kafka topics and ACLs. This code is kept out of the command class, because all command classes
+ * are loaded on every run. The verify command must work without the Kafka libraries.
  */
 final class TopicCreation {
     private TopicCreation() {}

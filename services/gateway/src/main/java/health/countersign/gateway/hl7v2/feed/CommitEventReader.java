@@ -51,7 +51,7 @@ final class CommitEventReader {
     }
 
     /**
-     * Returns the next events after the cursor. It waits until an event other than a cursor arrives, the stream ends,
+     * Returns the next events after the cursor. It waits until a notification or a gap report arrives, the stream ends,
      * or ten minutes have passed.
      */
     Future<List<Event>> after(String cursor) {

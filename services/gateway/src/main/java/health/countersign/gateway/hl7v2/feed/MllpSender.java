@@ -28,8 +28,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Sends a feed's messages to the receiving system over MLLP. They pass through the journal like inbound messages;
- * delivering one means sending it.
+ * Sends outbound HL7 v2 messages to a receiving system over MLLP. It is a {@link MessageFormat}, so that these messages
+ * are stored and retried like inbound ones.
  */
 public final class MllpSender implements MessageFormat {
     private static final int ACK_TIMEOUT_SECONDS = 30;

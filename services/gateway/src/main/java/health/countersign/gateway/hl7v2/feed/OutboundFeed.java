@@ -24,13 +24,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the changes that other organizations commit, and queues them as messages for a receiver. The cursor advances
- * once a change's messages are in the journal. Confined to one event loop.
+ * Follows the changes that other organizations commit, and queues them as HL7 v2 messages for a receiving system. Its
+ * position in the notification stream advances only after a change's messages are stored. Confined to one event loop.
  */
 public final class OutboundFeed {
     private static final long RETRY_MILLIS = 1_000;
 
-    /** How many times to look up a change that the service neither shows nor reports as pending. */
+    /**
+     * The maximum number of lookups for a committed change that the organization's service neither returns nor reports
+     * as pending. After that, the change is skipped.
+     */
     private static final int MAX_TRIES = 60;
 
     private static final Logger LOG = LoggerFactory.getLogger(OutboundFeed.class);
@@ -127,7 +130,7 @@ public final class OutboundFeed {
         if (event.kind().equals("gap")) {
             LOG.atError()
                     .addKeyValue("feed", mllpSender.name())
-                    .log("the outbound feed skipped changes that have been deleted from the event log");
+                    .log("the outbound HL7 v2 feed missed some changes, because Kafka deleted their" + " events before it read them");
         }
         JsonNode data = event.kind().equals("notification")
                 ? Uncheck.get(() -> FhirServer.JSON.readTree(event.data())).path("data")
@@ -152,8 +155,9 @@ public final class OutboundFeed {
     }
 
     /**
-     * Retries or skips a change whose Provenance is not found. The service learns of a commit from the ledger, possibly
-     * later than this feed. It never shows changes that are erased or inaccessible.
+     * Retries or skips a committed change whose Provenance the organization's service does not return. The service may
+     * not have seen the commit yet, so the lookup is retried. It never returns erased or inaccessible changes, so those
+     * are eventually skipped.
      */
     private Future<Void> handleMissing(String change) {
         return context.service().trace(change).compose(trace -> {
@@ -167,7 +171,7 @@ public final class OutboundFeed {
             LOG.atWarn()
                     .addKeyValue("feed", mllpSender.name())
                     .addKeyValue("change", change)
-                    .log("the outbound feed skipped a change that the organization's service does not return");
+                    .log("the outbound HL7 v2 feed skipped a change that the organization's service" + " does not return; the change may be erased or inaccessible");
             return Future.succeededFuture();
         });
     }

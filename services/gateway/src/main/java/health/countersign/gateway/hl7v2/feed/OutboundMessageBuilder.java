@@ -42,8 +42,8 @@ record OutboundMessageBuilder(FhirServer fhir, FeedSettings settings) {
     private record Change(String id, String author, String time) {}
 
     /**
-     * Builds the messages of a change, patients first and then visits. Results that a report in the change lists are
-     * sent with that report.
+     * Builds the HL7 v2 messages for a change: Patients first, then Encounters, then the other resources. An
+     * Observation that belongs to a DiagnosticReport in the same change is sent with that report.
      */
     Future<List<Buffer>> of(JsonNode provenance, String author) {
         Change change = new Change(

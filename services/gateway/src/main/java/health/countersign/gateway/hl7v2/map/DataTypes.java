@@ -85,7 +85,10 @@ final class DataTypes {
                 });
     }
 
-    /** Returns whether a list item belongs to the part of the list that a mapping row of this type fills. */
+    /**
+     * Returns whether an item of a FHIR array comes from the HL7 v2 field with this type and argument in {@code
+     * fields.txt}. Several fields can fill one array, such as home and work phones.
+     */
     static boolean fills(String type, String argument, JsonNode item) {
         return switch (type) {
             case "telecom" -> item.path("use").asText().equals("work") == argument.equals("work");
@@ -123,7 +126,8 @@ final class DataTypes {
     /**
      * Converts a coded value to a CodeableConcept.
      *
-     * @param table a table of {@code codes.txt}, or the coding system of a code that names none; may be empty
+     * @param table the name of a table in {@code codes.txt}, or the coding system to assume if the value names none;
+     *     may be empty
      */
     ObjectNode concept(Value value, String table) {
         boolean standard = value.text(3).isEmpty() || value.text(3).startsWith("HL7");
@@ -156,7 +160,8 @@ final class DataTypes {
     }
 
     /**
-     * Returns a reference to a practitioner by identifier and name. People and locations get no resources of their own.
+     * Returns a reference to a practitioner by identifier and name only. The gateway creates no Practitioner or
+     * Location resources.
      */
     ObjectNode practitioner(Value value) {
         String name = FhirJsonBuilder.joined(

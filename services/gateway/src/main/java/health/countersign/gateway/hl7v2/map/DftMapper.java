@@ -35,7 +35,8 @@ final class DftMapper {
         UnaryOperator<BigDecimal> signed =
                 number -> kind.matches("C[DR]") ? number.abs().negate() : number;
         Optional<BigDecimal> quantity = number(ft1.first(10), ft1.text(10));
-        // Many senders restart FT1-2 at 1 in each message, so that number alone does not identify a charge.
+        // Build the key from several fields, because many senders restart the transaction id (FT1-2) at 1 in each
+        // message.
         String key = ft1.text(2).isEmpty()
                 ? context.messageScopedKey(SegmentGroup.of(ft1))
                 : String.join("|", context.sender(), ft1.text(2), ft1.text(4), kind, ft1.text(7));

@@ -83,8 +83,8 @@ final class EncapsulatedDataMapper {
     }
 
     /**
-     * Returns whether a part continues the previous document. It does if it has no file signature, and the previous
-     * document either has one or ends in the middle of a base64 group.
+     * Returns whether this OBX data continues the previous document. Data that starts with a file's magic bytes never
+     * does. Other data does if the previous document starts with magic bytes or ends in the middle of a base64 group.
      */
     private static boolean continues(DocumentParts last, String data) {
         return signature(data).isEmpty()

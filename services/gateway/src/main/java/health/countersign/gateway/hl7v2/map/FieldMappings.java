@@ -20,7 +20,10 @@ final class FieldMappings {
 
     private FieldMappings() {}
 
-    /** Adds to the entry the edits that the mappings for its resource type derive from the segments. */
+    /**
+     * Adds edits to a resource update by applying the {@code fields.txt} mappings for its resource type to the
+     * segments.
+     */
     static ResourceUpdate fill(ResourceUpdate entry, SegmentGroup group, DataTypes types) {
         for (List<String> row : ROWS.get(entry.type())) {
             String[] type = (row.get(2) + ":").split(":", -1);

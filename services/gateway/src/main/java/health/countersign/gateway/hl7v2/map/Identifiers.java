@@ -24,8 +24,8 @@ record Identifiers(SenderDefaults defaults, Segment header) {
     private static final String TYPES = Codes.HL7 + "v2-0203";
 
     /**
-     * The identifier types that an organization assigns to its own patients. Other types, such as a family number, may
-     * be shared.
+     * The identifier types (HL7 table 0203) that an organization assigns to a single patient. Other types, such as a
+     * family number, may be shared by several patients.
      */
     private static final Set<String> OWN_TYPES = Set.of("", "MR", "PI", "PT", "PN", "MRN", "MRT");
 
@@ -63,8 +63,8 @@ record Identifiers(SenderDefaults defaults, Segment header) {
     }
 
     /**
-     * Returns a patient's identifiers, each with a system. Those that an organization assigns to its own patients come
-     * first, and placeholders last.
+     * Returns a patient's identifiers, each with a system. Medical record numbers and similar ids come first, and
+     * placeholders such as 000000000 last.
      */
     List<ObjectNode> ofPatient(Segment segment, int... fields) {
         return IntStream.of(fields)
@@ -84,8 +84,8 @@ record Identifiers(SenderDefaults defaults, Segment header) {
     }
 
     /**
-     * Returns the system of a patient identifier. The sending facility is the default authority. An authority without a
-     * known system gets one that is local to this organization.
+     * Returns the FHIR system of a patient identifier. A medical record number without an assigning authority belongs
+     * to the sending facility (MSH-4). An unknown authority gets a generated URI that is specific to this organization.
      */
     private String patientSystem(Value number) {
         boolean own = OWN_TYPES.contains(number.text(5));
@@ -110,8 +110,8 @@ record Identifiers(SenderDefaults defaults, Segment header) {
     }
 
     /**
-     * Returns whether two identifiers have the same value and are not distinguished by their systems or, if a system is
-     * missing, by their types.
+     * Returns whether two identifiers are the same. Their values must be equal. If both have a system, the systems must
+     * be equal too; otherwise their types must not differ.
      */
     static boolean same(JsonNode one, JsonNode other) {
         if (!one.path("value").asText().equals(other.path("value").asText())) {

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The state of translating one message. Not thread-safe.
+ * The data that the mappers share while they translate one HL7 v2 message. Not thread-safe.
  *
- * @param keys how many times each entry key has been used
+ * @param keys how many times each resource key (the string from which a resource's id is derived) has been used
  */
 record MappingContext(Hl7Message message, DataTypes types, Map<String, Integer> keys) {
 
@@ -22,7 +22,7 @@ record MappingContext(Hl7Message message, DataTypes types, Map<String, Integer> 
         return types.identifiers();
     }
 
-    /** Applies the mappings in {@code fields.txt} for these segments to the entry. */
+    /** Applies the mappings in {@code fields.txt} for these segments to the resource update. */
     ResourceUpdate fill(ResourceUpdate entry, SegmentGroup group) {
         return FieldMappings.fill(entry, group, types);
     }
@@ -32,7 +32,10 @@ record MappingContext(Hl7Message message, DataTypes types, Map<String, Integer> 
         return message.header().text(3) + "|" + message.header().text(4);
     }
 
-    /** Returns a key for segments that have no identifier. It recurs only if the same message is sent again. */
+    /**
+     * Returns a string from which to derive the id of a resource whose segments have no identifier. It recurs only if
+     * the same message is sent again.
+     */
     String messageScopedKey(SegmentGroup group) {
         String content = group.segments().stream().map(Segment::content).collect(Collectors.joining("\r"));
         return sender() + "|" + message.header().text(7) + "|" + message.controlId() + "|"
@@ -40,15 +43,15 @@ record MappingContext(Hl7Message message, DataTypes types, Map<String, Integer> 
     }
 
     /**
-     * Returns the key unchanged on first use, and with a counter afterwards. An item that a message contains twice thus
-     * becomes two resources.
+     * Makes a resource's key unique within the message, by appending a counter from its second use on. An item that a
+     * message contains twice thus becomes two resources.
      */
     String uniqueKey(String key) {
         int count = keys.merge(key, 1, Integer::sum);
         return count == 1 ? key : key + "|#" + count;
     }
 
-    /** Returns the first non-empty code or text of a coded value, for use in a key. */
+    /** Returns the first non-empty code or text of a coded value, for use in deriving a resource's id. */
     static String code(Optional<Value> value) {
         return value.flatMap(coded -> Stream.of(1, 4, 2, 5)
                         .map(coded::text)

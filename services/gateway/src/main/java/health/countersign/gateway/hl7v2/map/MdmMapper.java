@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Translates MDM messages. */
+/** Translates an HL7 v2 MDM (medical document) message into a DocumentReference. */
 final class MdmMapper {
     private MdmMapper() {}
 

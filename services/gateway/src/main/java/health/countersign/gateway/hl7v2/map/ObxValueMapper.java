@@ -178,8 +178,8 @@ final class ObxValueMapper {
     }
 
     /**
-     * Maps a unit. {@code x10^3/uL} is read as one unit although its {@code ^} is not escaped. A unit without a system
-     * has no code, only text.
+     * Maps a unit of measure. {@code x10^3/uL} is read as one unit although its {@code ^} is not escaped. A unit
+     * without a coding system gets no code, only text.
      */
     private static ObjectNode unit(DataTypes types, Value value) {
         List<String> parts = new ArrayList<>();

@@ -28,7 +28,10 @@ final class OrderMapper {
                 .toList();
     }
 
-    /** Returns a reference-only entry for the order, if it has an order number. */
+    /**
+     * Returns an update that only identifies the order's ServiceRequest, so that other resources can reference it.
+     * Empty if the order has no order number.
+     */
     static Optional<ResourceUpdate> referenced(MappingContext context, SegmentGroup order) {
         List<ObjectNode> identifiers = identifiers(context, order);
         return identifiers.stream()

@@ -17,7 +17,9 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
     /** The OBX-11 statuses that change only the status of a result, so the OBX does not have to repeat the value. */
     private static final Set<String> ONLY_STATUS = Set.of("U", "D", "W");
 
-    /** Returns a mapper for the next patient, and resets the key counters. */
+    /**
+     * Returns a mapper for the next patient in the message, and resets the counters that distinguish repeated items.
+     */
     static OruMapper of(MappingContext context, Optional<ObjectNode> visit) {
         context.keys().clear();
         return new OruMapper(context, visit);
@@ -33,8 +35,8 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
     }
 
     /**
-     * Maps observations that belong to no report, such as a weight at admission. {@code owner} is the key of their
-     * visit or order.
+     * Maps observations that belong to no report, such as a weight at admission. {@code owner} identifies their visit
+     * or order and is used to derive their ids.
      */
     List<ResourceUpdate> standaloneObservations(SegmentGroup group, String owner) {
         group.all(OBX).stream()
@@ -104,7 +106,10 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
                 .orElse("");
     }
 
-    /** Returns the key of an order: the filler number, otherwise the placer number, otherwise the observation time. */
+    /**
+     * Returns the string that identifies an order when resource ids are derived. It uses the filler order number,
+     * otherwise the placer order number, otherwise the observation time.
+     */
     private String key(SegmentGroup order) {
         return Stream.of(order.value("OBR", 3), order.value("ORC", 3), order.value("OBR", 2), order.value("ORC", 2))
                 .flatMap(Optional::stream)
@@ -161,8 +166,8 @@ record OruMapper(MappingContext context, Optional<ObjectNode> visit) {
     }
 
     /**
-     * Maps one result, which is identified by its order, code and OBX-4. A message replaces the whole resource unless
-     * it changes only the status.
+     * Maps one result to an Observation, which is identified by its order, code and OBX-4. The result replaces the
+     * whole stored Observation, unless the OBX changes only the status.
      */
     private ResourceUpdate observation(SegmentGroup result, String order, List<Segment> obr) {
         Segment obx = result.head();

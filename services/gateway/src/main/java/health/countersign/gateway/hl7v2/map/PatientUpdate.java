@@ -22,17 +22,17 @@ public record PatientUpdate(
         this(patient, role, entries, Optional.empty());
     }
 
-    /** What a message may do to a Patient. */
+    /** The ways in which an HL7 v2 message may affect the stored Patient. */
     public enum Role {
-        /** Creates or updates the Patient. */
+        /** The message creates or updates the Patient. */
         REGISTERS,
-        /** Creates or updates the Patient, and may correct its birth date or sex. */
+        /** The message creates or updates the Patient, and may correct its birth date or sex. */
         CORRECTS,
-        /** Creates the Patient if none has the identifier. */
+        /** The message creates the Patient if no stored Patient has its identifier, but never updates one. */
         MENTIONS,
-        /** Updates the Patient if one has the identifier. */
+        /** The message updates the stored Patient that has its identifier, but never creates one. */
         AMENDS,
-        /** Does not change the Patient. The message waits until one has the identifier. */
+        /** The message never changes the Patient. It waits until a Patient with its identifier is stored. */
         NEEDS;
 
         /** Returns whether the message's PID segment updates a stored Patient. */
@@ -47,8 +47,8 @@ public record PatientUpdate(
     }
 
     /**
-     * Returns the identifiers used to find the Patient: the first, and any others that organizations assign to their
-     * own patients.
+     * Returns the identifiers by which to search for the Patient: the first one, and any other medical record numbers
+     * or similar ids that are not placeholders.
      */
     public List<ObjectNode> lookupIdentifiers() {
         List<ObjectNode> all = patient.identifiers();

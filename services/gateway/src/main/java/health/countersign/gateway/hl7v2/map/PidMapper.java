@@ -36,8 +36,8 @@ final class PidMapper {
     }
 
     /**
-     * Translates A40 into updates of the surviving and the replaced patient. Each links to the other by identifier; no
-     * entries move.
+     * Translates an A40 merge into updates of the surviving and the replaced Patient. Each links to the other by
+     * identifier; no other resources move between them.
      */
     static PatientUpdate merged(MappingContext context, SegmentGroup group) {
         ResourceUpdate surviving = of(context, group.head());

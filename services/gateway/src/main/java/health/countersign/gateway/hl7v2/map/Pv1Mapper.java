@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Translates PV1, and the segments of an ADT message other than patient and visit. */
+/**
+ * Translates the PV1 segment into an Encounter. Also translates an ADT message's relatives, allergies, diagnoses,
+ * procedures and observations.
+ */
 final class Pv1Mapper {
     private static final String TYPE = "Encounter";
     private static final String END = "period.end";
@@ -64,7 +67,8 @@ final class Pv1Mapper {
     }
 
     /**
-     * Sets the encounter's status. Only A13 reopens a finished visit, and an update leaves a canceled visit canceled.
+     * Sets the Encounter's status from the ADT trigger event. Only A13 (cancel discharge) reopens a finished visit, and
+     * an update leaves a canceled visit canceled.
      */
     private static void updateStatus(ObjectNode encounter, String event, boolean planned) {
         if (event.equals("A13")) {
@@ -112,8 +116,8 @@ final class Pv1Mapper {
     }
 
     /**
-     * Returns one entry per segment that has a code in the given field or, for DG1 and PR1, a description in the next
-     * field.
+     * Returns one resource update for each segment that has a code in the given field. For DG1 and PR1, a description
+     * in the next field is enough.
      */
     private static List<ResourceUpdate> mapSegments(
             MappingContext context,

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
  * version.
  */
 public final class ResourceUpdate {
-    /** The prefix of a reference to another entry of the message, used until that entry has an id. */
+    /**
+     * The prefix of a temporary reference to another resource from the same message. The reference is replaced once
+     * that resource has an id.
+     */
     private static final String PLACEHOLDER = "@";
 
     private final String type;
@@ -26,10 +29,10 @@ public final class ResourceUpdate {
     /**
      * Creates an update without edits.
      *
-     * @param key distinguishes the resource from the patient's others of its type; the id of a new resource is derived
-     *     from it
-     * @param numbers the identifiers by which the resource is found, regardless of its author; if empty, it is found by
-     *     its id
+     * @param key distinguishes the resource from the patient's other resources of its type; the id of a new resource is
+     *     derived from it
+     * @param numbers the business identifiers by which the resource is found, regardless of its author; if empty, it is
+     *     found by its id
      */
     ResourceUpdate(String type, String key, List<ObjectNode> numbers) {
         this.type = type;

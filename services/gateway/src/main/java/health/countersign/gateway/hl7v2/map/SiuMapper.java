@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Translates SIU messages. */
+/** Translates an HL7 v2 SIU (scheduling) message into an Appointment. */
 final class SiuMapper {
     private static final String STATUS = "status";
     private static final String START = "start";
@@ -107,7 +107,7 @@ final class SiuMapper {
                 .filter(minutes -> minutes > 0);
     }
 
-    /** Returns the current duration in minutes, so that a rescheduled appointment retains its length. */
+    /** Returns the stored appointment's duration in minutes, so that it retains its length when it is rescheduled. */
     private static Optional<Long> minutes(JsonNode appointment) {
         return appointment.has(START) && appointment.has(END)
                 ? Optional.of(Duration.between(

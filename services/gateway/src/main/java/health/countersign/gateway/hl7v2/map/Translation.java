@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The FHIR updates that a message translates to. They depend only on the message and the endpoint's settings.
+ * The FHIR updates that an HL7 v2 message translates to. They depend only on the message and the endpoint's settings.
  *
  * @param warnings the values that were omitted
- * @param newRegistration whether EVN-4 declares that an erased patient has returned
+ * @param newRegistration whether EVN-4 declares that a patient whose data was erased is registering again
  */
 public record Translation(List<PatientUpdate> subjects, List<Hl7Error> warnings, boolean newRegistration) {
     private static final Map<String, List<String>> EVENTS = Map.of(
@@ -37,9 +37,9 @@ public record Translation(List<PatientUpdate> subjects, List<Hl7Error> warnings,
     }
 
     /**
-     * Translates a message.
+     * Translates an HL7 v2 message into FHIR updates.
      *
-     * @throws InvalidMessageException if its type is not supported, or it lacks data that its entries need
+     * @throws InvalidMessageException if its type is not supported, or it lacks data that the FHIR resources require
      */
     public static Translation of(Hl7Message message, SenderDefaults defaults) {
         requireHeader(message);

@@ -14,8 +14,8 @@ import java.util.Set;
  */
 public record Acknowledgment(Hl7Message message, Optional<Hl7Error> error, List<Hl7Error> warnings) {
     /**
-     * Many senders read only once, at most 4,096 bytes, and treat that as the whole acknowledgment. The MLLP frame
-     * takes three of them.
+     * The maximum size of an acknowledgment. Many senders make a single read of at most 4,096 bytes and treat the
+     * result as complete. MLLP framing takes 3 of those bytes.
      */
     private static final int MAX_BYTES = 4_000;
 

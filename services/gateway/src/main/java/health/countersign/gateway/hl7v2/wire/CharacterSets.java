@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  */
 final class CharacterSets {
     /**
-     * Names in HL7 table 0211 that Java does not know. Senders that declare 8859/1 often send Windows-1252 characters
-     * too.
+     * The Java character set for each name in HL7 table 0211 that Java does not know. 8859/1 maps to Windows-1252,
+     * because senders that declare it often send those characters too.
      */
     private static final Map<String, String> NAMES = Map.of(
             "8859/1", "windows-1252",
@@ -31,15 +31,15 @@ final class CharacterSets {
             "BIG-5", "Big5",
             "CNS 11643-1992", "x-EUC-TW");
 
-    /** Declarations for which the character set is detected from the bytes instead. */
+    /** The MSH-18 values for which the character set is detected from the message's bytes. */
     private static final Set<String> AUTODETECTED =
             Set.of("", "ASCII", "US-ASCII", "ISO IR6", "UNICODE", "UNICODE UTF-8", "UTF-8", "UTF8", "ISO IR192");
 
     private CharacterSets() {}
 
     /**
-     * Returns the character set. Empty if the bytes are not valid in it; an unknown name is accepted only for pure
-     * ASCII.
+     * Returns the character set for the name declared in MSH-18, or empty if the bytes are not valid in it. An unknown
+     * name is accepted only if the bytes are pure ASCII.
      */
     static Optional<Charset> of(String declared, byte[] bytes, Charset fallback) {
         String name = declared.toUpperCase(Locale.ROOT);

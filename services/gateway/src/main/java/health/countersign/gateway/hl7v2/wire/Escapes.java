@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Decodes escape sequences, once and after values have been split. Other text is unchanged: {@code 3\4} stays three
- * characters.
+ * Decodes HL7 v2 escape sequences. Apply it once, after a value has been split at its delimiters. Text that is not a
+ * valid sequence is unchanged: {@code 3\4} stays three characters.
  */
 final class Escapes {
     private final Delimiters delimiters;
@@ -23,7 +23,8 @@ final class Escapes {
         this.delimiters = delimiters;
         this.hexDecoder = hexDecoder;
         String mark = Pattern.quote(String.valueOf(delimiters.escape()));
-        // The bytes of one character may be spread over several sequences.
+        // Match consecutive hexadecimal escapes together, because the bytes of one character may be spread over
+        // several.
         this.sequence = Pattern.compile("((?:" + mark + "X(?:\\p{XDigit}{2})++" + mark + ")++)|" + mark
                 + "([FSTREHN]|\\.(?:br|fi|nf|ce)|\\.(?:sp|in|ti|sk) ?[+-]?\\d{0,3})" + mark);
     }

@@ -41,8 +41,8 @@ public record Hl7Batch(List<Buffer> messages, boolean wrapped) {
     }
 
     /**
-     * Returns whether a piece is only a batch header or trailer. If other segments follow one, they belong to no
-     * message and are acknowledged as an invalid message.
+     * Returns whether a piece of the input is only a batch or file header or trailer. If stray segments follow such a
+     * line, the piece is instead acknowledged as an invalid message.
      */
     private static boolean isEnvelope(String piece) {
         String text = trim(piece);

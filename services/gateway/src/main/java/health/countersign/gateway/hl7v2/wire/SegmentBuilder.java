@@ -17,7 +17,10 @@ public final class SegmentBuilder {
 
     private final List<String> fields = new ArrayList<>();
 
-    /** The field number offset: in a header segment, the first separator is itself field 1. */
+    /**
+     * The value to subtract from an HL7 field number to get its index in {@code fields}. It differs for header segments
+     * such as MSH, where the first separator is itself field 1.
+     */
     private final int shift;
 
     public SegmentBuilder(String name) {

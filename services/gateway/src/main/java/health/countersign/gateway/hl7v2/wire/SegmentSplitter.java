@@ -40,7 +40,7 @@ final class SegmentSplitter {
     /**
      * Returns whether a segment, or the end of the text, starts at the given index.
      *
-     * @param segmentBreak whether the preceding line break is of the kind that this message uses to end its segments
+     * @param segmentBreak whether the line break before the index is this message's segment terminator
      */
     private static boolean startsSegment(String text, int at, char field, boolean segmentBreak) {
         if (at + 3 > text.length()) {

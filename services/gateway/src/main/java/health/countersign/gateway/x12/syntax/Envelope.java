@@ -65,10 +65,11 @@ public record Envelope(Delimiters delimiters, Segment isa, Segment gs) {
         }
 
         /**
-         * Writes the interchange. Its control number is derived from the content, so that a receiver can detect a
+         * Writes the X12 interchange. Its control number is derived from the content, so that a receiver can detect a
          * duplicate.
          *
-         * @param seed distinguishes identical responses to different files
+         * @param seed extra input for the control number, so that identical responses to different files get different
+         *     numbers
          */
         public String write(Kind kind, List<Content> sets, String seed) {
             int number = Math.floorMod(Digests.uuid(seed + sets).hashCode(), MAX_CONTROL_NUMBER) + 1;

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  */
 public record InterchangeNormalizer(Delimiters delimiters, String text) {
     /**
-     * Replaces the repetition separator. No element of an 837 repeats, and senders put letters into ISA11 or use its
-     * character in names.
+     * The placeholder that replaces the repetition separator (ISA11), so that the parser finds no repetitions. No
+     * element of an 837 repeats. Some senders put a letter into ISA11, or use the separator in names.
      */
     private static final char NO_REPETITION = '\u0007';
 

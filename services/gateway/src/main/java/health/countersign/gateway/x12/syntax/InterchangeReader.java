@@ -23,8 +23,8 @@ public final class InterchangeReader {
     private static final Set<String> ENVELOPE = Set.of("ISA", "GS", "ST", "SE", "GE", "IEA");
 
     /**
-     * StAEDI logs its own schemas to standard error, bypassing our log, so its level is raised. This field holds the
-     * logger, because the level lasts only while the logger is referenced.
+     * The logger of the StAEDI parser. Its level is raised, because StAEDI would otherwise print its schemas to
+     * standard error. This field prevents garbage collection of the logger, which would reset the level.
      */
     private static final Logger LIBRARY = Logger.getLogger("io.xlate.edi");
 
