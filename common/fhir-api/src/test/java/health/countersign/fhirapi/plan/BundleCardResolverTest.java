@@ -120,7 +120,7 @@ public class BundleCardResolverTest {
                 "'for':{'display':'Gustav'}; Gustav",
                 "'beneficiary':{'reference':'#p'},'contained':[{'resourceType':'Patient','id':'p',"
                         + "'name':[{'family':'Beispiel','given':['Dora']}],'birthDate':'1950-01-01'}]; Dora Beispiel",
-                "'subject':{'reference':'#p'},'contained':[{'resourceType':'Patient','id':'p'}]; without name",
+                "'subject':{'reference':'#p'},'contained':[{'resourceType':'Patient','id':'p'}]; no name or identifier",
                 "'subject':[{'reference':'Patient/frida'},{'display':'Gustav'}]; Gustav",
             })
     void doesNotAssignStrangersEntryToOnlyPatient(String fields, String expectedSubject) {

@@ -82,7 +82,7 @@ class CountersignTest {
         CommandResult.runAt(directory, generate).is(ExitCode.OK, "approval", "seal", "recovery", "wrapping");
         assertThat(directory.resolve("offline")).isNotEmptyDirectory();
         CommandResult.runAt(directory, generate)
-                .is(ExitCode.USAGE, "cannot generate keys: the key file", "already exists");
+                .is(ExitCode.USAGE, "a key already exists", "approval.key");
     }
 
     @ParameterizedTest
